@@ -18,8 +18,17 @@ namespace sawt {
 struct cost_band {
     rational above;
     std::optional<rational> upto;
+};
 
-    bool operator==(const cost_band&) const = default;
+struct plan_amount {
+    rational amount;
+    std::string money;  // the currency
+};
+
+// A budget vote on projects.
+struct plan_budget {
+    plan_amount available;
+    rational allocated;
 };
 
 // The sheet of one project. Answers that nobody gave are "".
@@ -52,6 +61,9 @@ struct plan_project {
 
     // The `base` of the next `project` command. Absent if the table has since replaced this project with another.
     std::optional<entry_number> edit_base{};
+
+    // What a budget vote gave it: zero if it was not funded, and absent if it was on no such ballot.
+    std::optional<plan_amount> funding{};
 
     project_status status() const { return timeline.empty() ? project_status::not_started : timeline.back().status; }
 };
@@ -128,6 +140,8 @@ struct strategy_plan {
 
     bool counts_points = false;  // the objectives' shares are of points, not of votes
     bool is_weighted = false;    // and weighted by group, unlike their numbers of people
+
+    std::vector<plan_budget> budgets{};  // that funded some project
 };
 
 // A line of a SWOT board that is a question is a template's prompt, not a finding.

@@ -99,6 +99,8 @@ struct vote_round {
     utc_seconds opened_at = 0;
     std::string check;  // short code of the log's root right after the close; "" until then
 
+    bool was_reopened = false;  // after it had closed with ballots
+
     // Who could vote, fixed at the close: whoever comes, goes or chooses another group later changes nothing here.
     std::optional<attendance> could_vote;
 
@@ -202,6 +204,10 @@ struct item_state {
         return number >= 1 && number <= rounds.size() ? &rounds[number - 1] : nullptr;
     }
     bool has_ballots() const;
+
+    // The titles, options and translations that voters could read in this round and that were edited later: each as it
+    // was, and as it became.
+    std::vector<std::pair<std::string, std::string>> wordings_edited_since(const vote_round& round) const;
 };
 
 // An item that nothing has happened to yet; a vote waits in its first round.

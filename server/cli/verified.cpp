@@ -3,7 +3,6 @@
 #include "server/cli/terminal.hpp"
 #include "server/core/views.hpp"
 #include "server/export/sheet_text.hpp"
-#include "server/export/text_changes.hpp"
 
 #include <sawt/purpose.hpp>
 
@@ -81,6 +80,7 @@ std::string in_first_language(const local_text& text, const workshop& state) {
 // What a reader must know before taking the round's figures for the decision.
 void print_round_notes(std::ostream& to, const workshop& state, const item_state& it, const vote_round& round) {
     const vote_round* official = it.standing();
+    if (!it.plan.note.empty()) to << "    Note: " << in_first_language(it.plan.note, state) << "\n";
     if (!round.annulled.empty())
         to << "    This round was annulled: " << in_first_language(round.annulled, state) << "\n";
     else if (official != nullptr && official != &round)
@@ -89,11 +89,10 @@ void print_round_notes(std::ostream& to, const workshop& state, const item_state
         if (const auto found = round.annulled_options.find(one.id); found != round.annulled_options.end())
             to << "    The option \"" << in_first_language(one.text, state)
                << "\" was annulled: " << in_first_language(found->second, state) << "\n";
-    std::vector<amendment> amended = it.amended;
-    std::erase_if(amended, [&](const amendment& one) { return one.round != round.number; });
-    for (const amendment& edit : exporting::text_changes_of(amended, first_language(state)).edits)
-        to << "    Edited after " << plural(edit.ballots, "ballot", "ballots") << ": \""
-           << in_first_language(edit.before, state) << "\" became \"" << in_first_language(edit.after, state) << "\"\n";
+    if (round.was_reopened) to << "    Voting was closed and then reopened.\n";
+    for (const auto& [before, after] : it.wordings_edited_since(round))
+        to << "    Edited after people had voted: \"" << one_line(before) << "\" became \"" << one_line(after)
+           << "\"\n";
     if (const auto eligible = it.plan.entitled.eligible; eligible && round.ballots_told() > *eligible)
         to << "    There are more ballots than the " << *eligible << " eligible voters.\n";
     if (const std::uint64_t hands = round.hands_raised(); hands > 0)
@@ -121,6 +120,8 @@ void print_round(std::ostream& to, const workshop& state, const item_state& it, 
         if (const std::string says = exporting::verdict_text(in, it.plan, result, decided); !says.empty())
             to << "    " << one_line(says) << "\n";
     }
+    if (closed && std::ranges::count(decided.ties, parted_tie::rule::order, &verdict::parted::by) > 0)
+        to << "    A tie was decided by the order of the options.\n";
     const auto tell = [&](const std::string& id, std::string_view name) {
         const auto score = result["scores"].find(id);
         to << "    " << (closed && is_shown_as_adopted(it.plan, decided, id) ? "* " : "  ")
@@ -164,7 +165,7 @@ void print_verdict(std::ostream& to, const std::string& file, const audit_report
            << ". Download or copy it again.\n";
     } else if (found.proven > 0) {
         to << "PARTLY VERIFIED, up to " << moment(found, found.proven) << ".\n"
-           << "  Later votes are not covered. Give the last vote's check code, or the log key.\n";
+           << "  Later entries are not covered. Give the log key, or the check code of a later vote if there is one.\n";
     } else if (found.covered > 0) {
         to << "SIGNER NOT VERIFIED. The log is unchanged since it was signed, but the file cannot prove who signed it.\n"
            << ask_for_code;

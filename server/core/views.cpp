@@ -201,6 +201,9 @@ json item_view(const visible_item& it) {
         rounds.push_back(round_view(round));
         if (const auto* hands = round.hands(); hands != nullptr && !hands->empty()) rounds.back()["hands"] = *hands;
         if (const auto merged = round.merged_ideas(); !merged.empty()) rounds.back()["stacks"] = merged;
+        if (round.was_reopened()) rounds.back()["reopened"] = true;
+        for (const auto& [before, after] : round.edited_wordings())
+            rounds.back()["edited"].push_back({{"before", before}, {"after", after}});
     }
     if (rounds.back().contains("check")) view["check"] = rounds.back()["check"];
     view["rounds"] = std::move(rounds);

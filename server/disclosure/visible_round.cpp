@@ -76,6 +76,11 @@ round_summary visible_round::summary() const {
         round.check, round.annulled, round.annulled_options};
 }
 
+std::vector<std::pair<std::string, std::string>> visible_round::edited_wordings() const {
+    if (who_ != audience::organiser) return {};
+    return item_->wordings_edited_since(*round_);
+}
+
 bool visible_round::shows_results() const { return sees_results(who_, *item_, *round_); }
 
 visible_tally visible_round::tally(const result_finder& results) const {

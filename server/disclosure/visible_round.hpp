@@ -77,6 +77,10 @@ public:
     // Raised hands by option; null unless the reader is staff.
     const std::map<std::string, std::uint32_t, std::less<>>* hands() const;
 
+    // For organisers alone: the wordings that were edited after people had voted, and whether voting was reopened.
+    std::vector<std::pair<std::string, std::string>> edited_wordings() const;
+    bool was_reopened() const { return who_ == audience::organiser && round_->was_reopened; }
+
     // The groups of merged ideas, without hidden ones.
     std::vector<std::vector<std::string_view>> merged_ideas() const;
 

@@ -97,6 +97,7 @@ decision decision_of(const chronicle& of, const item_state& it, const vote_round
         told.closed = *closed;
     for (const step& one : of.steps())
         told.times_opened += one.what == deed::open && one.item == it.plan.id && one.round == round.number;
+    told.was_reopened = round.was_reopened;
     told.check = round.check;
     told.ballots = shown.ballots;
     told.by_channel = round.by_channel();

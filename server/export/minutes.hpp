@@ -64,6 +64,7 @@ struct decision {
     std::optional<step> opened,
         closed;  // the newest of each; a round that was opened again is not closed until it is closed again
     std::size_t times_opened = 0;
+    bool was_reopened = false;  // after it had closed with ballots
     std::string check;
     std::uint64_t ballots = 0;
     channels by_channel;

@@ -2,6 +2,7 @@
 
 #include "server/export/html.hpp"
 #include "server/export/sheet_text.hpp"
+#include "server/export/vote_notes.hpp"
 #include "server/export/words.hpp"
 
 #include <string_view>
@@ -30,11 +31,13 @@ std::string read_me(const minutes& of, const time_zone& zone, bool proven, bool 
         all += rule(in(entries, std::to_string(of.entries)));
         if (of.ends_early) all += rule(in(words::ends_early, std::to_string(of.entries)));
         all += "\n" + rule(in(words::decided));
-        for (const decision& one : of.decisions)
-            if (one.speaks && !one.plan.runoff_of)
-                all += "- " + in.text(one.plan.title) + "\n  " +
-                    rule(one.status == item_status::closed ? without_isolates(outcome_text(in, one))
-                                                           : std::string(status_name(in, one.status)));
+        for (const decision& one : of.decisions) {
+            if (!one.speaks || one.plan.runoff_of) continue;
+            all += "- " + in.text(one.plan.title) + "\n  " +
+                rule(one.status == item_status::closed ? without_isolates(outcome_text(in, one))
+                                                       : std::string(status_name(in, one.status)));
+            for (const std::string& note : brief_notes(in, of, one)) all += "  " + rule(without_isolates(note));
+        }
         all += "\n" + rule(in(contents));
         file("report-" + language + ".html", report_is);
         file("sheets-" + language + ".xlsx", sheets_are);

@@ -34,7 +34,7 @@ const plan_project* leading(const plan_objective& of) {
 strategy_part objectives(const voice& in, const strategy_plan& plan) {
     strategy_part part{std::string(in(words::plan_objectives)), {}, {}, {}};
     if (plan.objectives.empty()) {
-        part.paragraphs.emplace_back(in(words::plan_none));
+        part.paragraphs.emplace_back(in(words::plan_no_objectives));
         return part;
     }
     for (const word head : {words::number_sign, words::plan_objective, words::plan_support, words::plan_lead,
@@ -75,7 +75,10 @@ strategy_table project_table(const voice& in, const strategy_plan& plan, const p
     for (const plan_project& each : one.projects) {
         if (each.is_void) continue;
         std::vector<std::string> beneath;
-        if (each.is_chosen) beneath.emplace_back(in(words::plan_chosen));
+        if (each.funding)
+            beneath.push_back(funding_text(in, each));
+        else if (each.is_chosen)
+            beneath.emplace_back(in(words::plan_chosen));
         if (!each.helpers.empty()) beneath.push_back(helpers_text(in, each, with_names));
         table.rows.push_back({number_cell(in, each),
             {each.what.empty() ? std::string(in(words::plan_to_fill)) : each.what, joined(beneath, " · "),
@@ -146,10 +149,23 @@ std::vector<const plan_project*> counted_projects(const strategy_plan& plan) {
     return all;
 }
 
+std::string funding_text(const voice& in, const plan_project& of) {
+    if (!of.funding) return {};
+    const auto& [amount, money] = *of.funding;
+    return of.is_chosen ? in(words::plan_funded, cost_text(in, {amount, amount}, money))
+                        : std::string(in(words::plan_not_funded));
+}
+
 std::string total_text(const voice& in, const strategy_plan& plan) {
-    if (!plan.cost) return {};
+    std::string allocations;
+    for (const auto& [available, allocated] : plan.budgets)
+        allocations += in(words::plan_allocated, cost_text(in, {allocated, allocated}, available.money),
+                           cost_text(in, {available.amount, available.amount}, available.money)) +
+            " ";
+    if (!plan.cost) return allocations;
     const word of_all = plan.not_adopted.empty() ? words::plan_total_all : words::plan_total_adopted;
-    std::string text = in(plan.has_chosen ? words::plan_total_chosen : of_all, cost_text(in, *plan.cost, plan.money));
+    std::string text =
+        allocations + in(plan.has_chosen ? words::plan_total_chosen : of_all, cost_text(in, *plan.cost, plan.money));
     std::vector<std::string> unknown;
     for (const plan_project* one : counted_projects(plan))
         if (!one->cost) unknown.push_back(isolated(one->what.empty() ? number_cell(in, *one).text : one->what));
@@ -163,10 +179,12 @@ strategy_part chosen_projects(const voice& in, const strategy_plan& plan) {
         {words::number_sign, words::plan_project, words::plan_lead, words::plan_by, words::plan_cost})
         part.table.heads.emplace_back(in(head));
     part.table.widths = {5, 42, 19, 15, 19};
-    for (const plan_project* one : counted_projects(plan))
+    for (const plan_project* one : counted_projects(plan)) {
         part.table.rows.push_back({number_cell(in, *one), cell_or(in, one->what, words::plan_to_fill),
             cell_or(in, one->lead, words::plan_nobody), cell_or(in, due_text(in, one->by), words::plan_to_fill),
             cell_or(in, one->cost ? cost_text(in, *one->cost, plan.money) : "", words::plan_to_fill)});
+        part.table.rows.back().back().beneath = funding_text(in, *one);
+    }
     return part;
 }
 

@@ -88,7 +88,7 @@ strategy_table votes_table(const voice& in, const minutes& told, bool is_summary
         table.heads.emplace_back(in(head));
     for (const decision& one : told.decisions) {
         if (!one.speaks || !is_listed(told, one.plan) || (is_summary && !told.summarises(one))) continue;
-        std::vector<std::string> notes = brief_cautions(in, told, one);
+        std::vector<std::string> notes = brief_notes(in, told, one);
         notes.insert(notes.begin(), one.is_void() ? "" : void_text(in, one));
         std::erase(notes, "");
         table.rows.push_back(

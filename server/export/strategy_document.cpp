@@ -121,7 +121,7 @@ document_parts results_chapter(const voice& in, const minutes& told, const strat
     const std::vector<history_line> history = history_of(in, told);
     const auto section = [&](const decision& of, std::string title, std::string lead) {
         strategy_part part = result_part(
-            in, told, of, std::move(title), {std::move(lead), motion_note(in, of), earlier_results(in, history, of)});
+            in, told, of, std::move(title), {std::move(lead), decision_note(in, of), earlier_results(in, history, of)});
         for (const history_line& line : history)
             if (line.vote == &of && line.kind == "runoff" && !of.decided.runoffs.empty())
                 part.paragraphs.push_back(line.text);

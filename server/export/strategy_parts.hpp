@@ -22,6 +22,7 @@ std::vector<const plan_project*> counted_projects(const strategy_plan& plan);
 std::string total_text(const voice& in, const strategy_plan& plan);
 std::string question_text(const voice& in, const decision& of);
 std::string annulment_text(const voice& in, const plan_objective& of);
+std::string funding_text(const voice& in, const plan_project& of);  // "" if it was in no budget vote
 std::string helpers_text(const voice& in, const plan_project& of, bool with_names);
 
 // "1.2" for the second project of objective 1, or a dash for a project without an objective.

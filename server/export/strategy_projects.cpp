@@ -42,8 +42,9 @@ std::string volunteer_names(const voice& in, const plan_project& of) {
 
 strategy_cell project_state(const voice& in, const strategy_plan& plan, const plan_project& of, utc_seconds now) {
     const std::string votes = of.votes > 0 ? in(words::pair, in(words::plan_supporters), in.number(of.votes)) : "";
-    if (!is_followed(plan, of)) return {std::string(in(selection_word(plan, of))), votes};
-    strategy_cell cell{std::string(project_status_name(in, of.status())), votes};
+    const std::string funding = funding_text(in, of);
+    if (!is_followed(plan, of)) return {funding.empty() ? std::string(in(selection_word(plan, of))) : funding, votes};
+    strategy_cell cell{std::string(project_status_name(in, of.status())), funding.empty() ? votes : funding};
     if (is_overdue(of, local_day(in, now))) cell.note = in(words::report_overdue);
     return cell;
 }
@@ -132,7 +133,7 @@ strategy_part budget_part(const voice& in, const strategy_plan& plan) {
     });
     part.table.layout = table_layout::list_with_total;
     add_row({}, plain_cell(in(words::document_total)), plan.cost);
-    if (plan.projects_without_cost > 0) part.notes.push_back(total_text(in, plan));
+    if (plan.projects_without_cost > 0 || !plan.budgets.empty()) part.notes.push_back(total_text(in, plan));
     return part;
 }
 

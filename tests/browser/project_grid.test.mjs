@@ -233,7 +233,7 @@ inEachEngine(
       assert.deepEqual(
         options.map(({ text, detail }) => [text, detail?.en]),
         [
-          ['Buy a tester', 'Lead: The union · Cost: up to 5000 EUR'],
+          ['Buy a tester', 'Lead: The union · Estimate: up to 5000 EUR'],
           ['A studio', undefined],
         ],
       );

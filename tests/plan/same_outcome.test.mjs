@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 
 import { verify } from '../../web/recount/verify.js';
+import { Facilitator } from '../support/client.mjs';
 import { runAsync, scratchFolder } from '../support/program.mjs';
 import { slideTextsOf, textOf, wordOf } from './documents.mjs';
 import { StrategyDay } from './strategy_day.mjs';
@@ -33,6 +34,12 @@ async function recountOf(day) {
   const file = join(scratchFolder().path, 'log.jsonl');
   writeFileSync(file, await day.file('log.jsonl'));
   return (await runAsync(['verify', file])).stdout;
+}
+
+async function roundFor(day, role) {
+  const page = await Facilitator.open(day.running, role);
+  page.close();
+  return page.welcome.workshop.items[0].rounds[0];
 }
 
 async function allSay(day, pattern) {
@@ -153,13 +160,13 @@ test('with voting cards, the report does not say that devices are counted', asyn
   assert.match(await reportWith('cards'), /cannot be deduced\. Each voting card has one vote\./u);
 });
 
-test('a budget decides which projects are selected, at the costs that were voted on', async (t) => {
+test('a budget decides which projects are selected, and documents state their funding', async (t) => {
   const day = await open(t, [vote('approval', { params: { seats: 2 } })]);
   await day.holds('v', approvals('ab', 'ab', 'a'));
   const from = (item, id) => [{ item, round: 1, options: [id] }],
     tables = [{ id: '1', text: 'Option a', from: from('v', 'a') }];
   await day.add(vote('sheets', { id: 'tables', options: tables, params: { costs: [1000], money: 'EUR' } }), 'v');
-  const sheets = [{ what: 'Market' }, { what: 'Festival', cost: 'a' }, { what: 'Platform', cost: '900' }];
+  const sheets = [{ what: 'Market' }, { what: 'Festival', cost: '750' }, { what: 'Platform', cost: 'a' }];
   await day.holds('tables', [{ table: '1', after: 0, sheets }]);
   const options = sheets.map(({ what }, at) => ({ id: 'abc'[at], text: what, from: from('tables', `1-${at + 1}`) }));
   await day.add(vote('approval', { id: 'first', title: 'First', options }), 'tables');
@@ -171,12 +178,14 @@ test('a budget decides which projects are selected, at the costs that were voted
   assert.deepEqual(
     plan.objectives[0].projects.map(({ what, chosen, votes, cost }) => [what, chosen, votes, cost.upto]),
     [
-      ['Festival', true, 3, 700],
+      ['Festival', true, 3, 750],
       ['Market', true, 2, 150],
       ['Platform', undefined, 1, 900],
     ],
   );
-  await allSay(day, /selected projects: 850\sEUR/u);
+  await allSay(day, /allocated 850\sEUR of 1,?000\sEUR\. Estimated total for the selected projects: 900\sEUR/u);
+  await allSay(day, /Funded: 700\sEUR/u);
+  await allSay(day, /The budget vote decided which of these projects are in the plan/u);
   const { word } = await documentsOf(day);
   for (const title of ['First', 'Grant']) assert.ok(word.includes(`Question put to participants: “${title}”`), title);
   assert.doesNotMatch(word, /has no cost estimate/u);
@@ -190,7 +199,9 @@ test('a motion keeps its note, and a later change of its wording is marked', asy
   await day.desk.act('amend', { item: 'v', text: 'Another sample' });
   await allSay(day, /The wording was edited after people had voted/u);
   assert.match(await workbookOf(day), /“Sample” became “Another sample”/u);
-  assert.match(await recountOf(day), /Edited after 3 ballots: "Sample" became "Another sample"/u);
+  assert.match(await recountOf(day), /Edited after people had voted: "Sample" became "Another sample"/u);
+  assert.deepEqual((await roundFor(day, 'organiser')).edited, [{ before: 'Sample', after: 'Another sample' }]);
+  assert.equal((await roundFor(day, 'stage')).edited, undefined);
 });
 
 test('a translation that was corrected after the vote is marked', async (t) => {
@@ -199,6 +210,7 @@ test('a translation that was corrected after the vote is marked', async (t) => {
   await day.desk.act('amend', { item: 'v', text: { ar: 'رسم 600', en: 'A fee of 600' } });
   await allSay(day, /A translation was corrected after people had voted/u);
   assert.match((await documentsOf(day)).word, /“A fee of 60” is now “A fee of 600”/u);
+  assert.match(await recountOf(day), /"A fee of 60" became "A fee of 600"/u);
 });
 
 test('more ballots than eligible voters are not shown as a full turnout', async (t) => {
@@ -238,4 +250,31 @@ test('with equal weights, as many options come first as there are places, or the
   };
   assert.match(await reportOf('ab', 'a', 'ac'), /these would come first: “?Option a”? and “?Option c”?\./u);
   assert.match(await reportOf('ab', 'ab', 'ac'), /these would come first, with a tie for the last place/u);
+});
+
+test('a vote that was reopened or repeated says so wherever its result is', async (t) => {
+  const day = await open(t, [motion]);
+  await day.holds('v', choices('b'));
+  assert.doesNotMatch((await documentsOf(day)).slides, /reopened|more than once/u);
+  await day.holds('v', choices('baa'));
+  await allSay(day, /Voting was closed and then reopened/u);
+  assert.match(await recountOf(day), /Voting was closed and then reopened/u);
+  assert.equal((await roundFor(day, 'organiser')).reopened, true);
+  await day.desk.act('round', { item: 'v' });
+  await day.holds('v', choices('bba'), 2);
+  await day.desk.act('stands', { item: 'v', round: 1 });
+  await allSay(day, /held more than once\. Round 1 is the official one/u);
+});
+
+test('a ranked election names a tie that the order decided, and no successor to an annulled winner', async (t) => {
+  const day = await open(t, [vote('irv', { options: optionsOf('ab') })]);
+  await day.holds(
+    'v',
+    ['ab', 'ba'].map((ids) => ({ ranking: [...ids].map((id) => [id]) })),
+  );
+  await allSay(day, /A tie between “Option a” and “Option b” was decided by the order of the options/u);
+  assert.match(await recountOf(day), /A tie was decided by the order of the options/u);
+  await day.desk.act('void', { item: 'v', option: 'a', text: 'Not eligible' });
+  await allSay(day, /The place is vacant/u);
+  for (const text of Object.values(await documentsOf(day))) assert.doesNotMatch(text, /next in line/u);
 });

@@ -42,6 +42,8 @@ export function createRoundCard(i18n, files, chart) {
     groups = createGroupTable(i18n),
     by_group = el('details', { class: 'by-group', open: true }, el('summary', null, i18n.t('by_group')), groups.root);
   const uncut = el('p', { class: 'soft small' }, i18n.t('secret_no_groups'));
+  const note = el('p', { 'data-part': 'note' }),
+    cautions = el('ul', { class: 'remarks', 'data-part': 'cautions' });
   const none = el('p', { class: 'soft' }),
     annulled = createAnnulledNote(i18n);
   const root = el(
@@ -54,6 +56,8 @@ export function createRoundCard(i18n, files, chart) {
       el('p', { class: 'row' }, status, secrecy, number, stands, seen),
       rule,
     ),
+    note,
+    cautions,
     chart?.root ?? null,
     decision.root,
     annulled.root,
@@ -82,6 +86,19 @@ export function createRoundCard(i18n, files, chart) {
     setAttr(root, 'data-round', round);
     setAttr(root, 'data-status', state_of);
     setWords(title, i18n.pick(item.title));
+    setWords(note, i18n.pick(item.note));
+    setShown(note, !!item.note);
+    keyed(
+      cautions,
+      [
+        ...(facts_of?.reopened ? [i18n.t('round_reopened')] : []),
+        ...new Set(facts_of?.edited?.map(({ before, after }) => i18n.t('wording_edited', { a: before, b: after }))),
+      ],
+      String,
+      () => el('li', { class: 'remark', 'data-tone': 'warn' }),
+      setText,
+    );
+    setShown(cautions, cautions.children.length > 0);
     annulled.update(item, round);
     setText(status, i18n.t(`status_${state_of}`));
     setAttr(status, 'data-status', state_of);

@@ -80,7 +80,9 @@ function headline(item, outcomes, decision) {
     ...decisionMessages(item, outcomes, decision),
     ...(winners.length > 0 ? [say('tie_runoff', { options: { options: winners } })] : []),
     ...(tie_break ? [say('tie_broken', { options: { options: tie_break.options } })] : []),
-    ...(is !== 'tied' && open ? [say('void_next', { options: { options: open } })] : []),
+    ...(is !== 'tied' && open
+      ? [outcomes.form === 'rounds' ? say('void_vacant') : say('void_next', { options: { options: open } })]
+      : []),
     ...(excluded ? [say('without_late', { n: excluded })] : []),
   ];
 }

@@ -63,7 +63,7 @@ export const BYE = 'bye';
 /** @typedef {{ballot:BallotForm, result:ResultForm, unit:string, shares:boolean, chart?:ChartLayout}} Form `unit` is a key of the words `sheet`; with `shares` a score is a share of the base */
 /** @typedef {{kind:'bars'|'diverging'|'range'|'plane'|'terms'|'none', unit:string, ranked:boolean, scale?:[Wire, Wire]}} ChartLayout `ranked`: once it is closed; `scale`: the values at the start and the end of a track */
 /** @typedef {{phone?:number, hands?:number, tablet?:number}} Channels how the ballots came; absent where all came by phone */
-/** @typedef {{round:number, status:Status, ballots:number, check?:string, seen?:boolean, void?:T, void_options?:Record<string, T>, excluded?:number, opened?:true, stacks?:string[][], hands?:Record<string, number>, channels?:Channels}} Round `seen`: the room knows its result; `stacks`: texts that mean the same, the speaker first; `hands`: raised ones by option */
+/** @typedef {{round:number, status:Status, ballots:number, check?:string, seen?:boolean, void?:T, void_options?:Record<string, T>, excluded?:number, opened?:true, reopened?:true, edited?:{before:string, after:string}[], stacks?:string[][], hands?:Record<string, number>, channels?:Channels}} Round `seen`: the room knows its result; `stacks`: texts that mean the same, the speaker first; `hands`: raised ones by option */
 /**
  * @typedef {object} Params
  * @property {number} [seats]

@@ -46,7 +46,7 @@ std::string card_counts(const voice& in, const minutes& told) {
 // One line of the page: what a vote came to, with the numbers that prove it.
 std::string line(const voice& in, const minutes& told, const decision& of, const std::string& outcome) {
     std::string cautions;
-    for (const std::string& text : brief_cautions(in, told, of)) cautions += "<br><small>" + prose(text) + "</small>";
+    for (const std::string& text : brief_notes(in, told, of)) cautions += "<br><small>" + prose(text) + "</small>";
     return "<tr data-vote=\"" + escaped(of.plan.id) + "\"><td class=\"num\">" + in.number(of.number) + "</td><td>" +
         bdi(in.text(of.plan.title)) + cautions + "</td><th scope=\"row\">" + outcome + "</th><td class=\"ballots\">" +
         turnout_text(in, of) + "</td><td>" + (of.check.empty() ? "–" : left_to_right(of.check)) + "</td></tr>";

@@ -57,9 +57,8 @@ std::string facts(const voice& in, const minutes& told, const decision& of) {
 
 std::string notes(const voice& in, const minutes& told, const decision& of) {
     std::string html;
-    if (const std::string note = motion_note(in, of); !note.empty()) html += "<p>" + prose(note) + "</p>";
-    for (const std::string& text : electorate_cautions(in, told, of))
-        html += "<p class=\"warning\">" + prose(text) + "</p>";
+    if (const std::string note = decision_note(in, of); !note.empty()) html += "<p>" + prose(note) + "</p>";
+    for (const std::string& text : count_cautions(in, told, of)) html += "<p class=\"warning\">" + prose(text) + "</p>";
     for (const void_note& note : void_notes(in, of))
         html += "<p class=\"void\" data-void=\"" + (note.option.empty() ? "round" : escaped(note.option)) + "\">" +
             prose(note.text) + "</p>";

@@ -34,6 +34,8 @@ constexpr pptx::box slide_text{pptx::margin_mm, 34, pptx::content_width_mm, 140}
 constexpr pptx::box slide_content{pptx::margin_mm, 54, pptx::content_width_mm, 122};
 constexpr pptx::box slide_note{pptx::margin_mm, 176, pptx::content_width_mm, 9};
 
+constexpr std::size_t note_length_max = 240;
+
 class slide_writer {
 public:
     slide_writer(const voice& in, const strategy& about)
@@ -79,9 +81,7 @@ public:
         const std::vector<result_chart> charts = result_charts(in_, of, accent_, rows_on_slide(of));
         std::vector<std::string> remarks = charts.empty() ? std::vector<std::string>{} : chart_remarks(in_, of);
         for (void_note& note : void_notes(in_, of)) remarks.push_back(std::move(note.text));
-        if (const std::string note = motion_note(in_, of); !note.empty())
-            remarks.push_back(shortened(note, question_length_max));
-        std::ranges::move(brief_cautions(in_, told, of), std::back_inserter(remarks));
+        for (const std::string& note : brief_notes(in_, told, of)) remarks.push_back(shortened(note, note_length_max));
         std::string sentences;
         for (const std::string& remark : remarks)
             sentences.append(sentences.empty() ? "" : sentences.ends_with('.') ? " " : ". ").append(remark);

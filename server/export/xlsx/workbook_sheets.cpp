@@ -186,7 +186,7 @@ void workbook::inside::write_results() {
             marked_if_unofficial(in, one, in.number(one.number) + ". " + in.text(one.plan.title) + round),
             one.is_void() ? struck_title : title);
         for (const void_note& note : void_notes(in, one)) text(on, row++, 0, without_isolates(note.text), strong);
-        if (const std::string note = motion_note(in, one); !note.empty()) text(on, row++, 0, without_isolates(note));
+        if (const std::string note = decision_note(in, one); !note.empty()) text(on, row++, 0, without_isolates(note));
         for (const std::string& caution : vote_cautions(in, told, one))
             text(on, row++, 0, without_isolates(caution), strong);
         text(on, row++, 0, method_name(in, one.plan.method));

@@ -1,6 +1,7 @@
 #include <sawt/plan.hpp>
 
 #include "server/record/counting/exact_json.hpp"
+#include "server/record/counting/params.hpp"
 #include "server/record/results/plan_projects.hpp"
 
 #include <sawt/explain.hpp>
@@ -278,12 +279,23 @@ private:
         }
     }
 
+    void add_budget(const item_state& it) {
+        const auto vote = held(of_, it, admits_);
+        if (!vote || vote->decided.options.empty()) return;
+        const json params = json::parse(it.plan.params);
+        const std::string money = params.value("money", std::string());
+        if (plan_.money.empty()) plan_.money = money;
+        plan_budget budget{{read_rational(params.at("budget")).value_or(0), money.empty() ? plan_.money : money}, 0};
+        for (const std::string& id : vote->decided.options)
+            budget.allocated += read_rational(params.at("costs").at(id)).value_or(0);
+        plan_.budgets.push_back(std::move(budget));
+    }
+
     void add_costs() {
         for (const auto& it : of_.items())
             if (is_by_tables(it->plan)) plan_.money = json::parse(it->plan.params).value("money", std::string{});
         for (const auto& it : of_.items())
-            if (plan_.money.empty() && is_budget(it->plan) && is_on_projects(of_, it->plan))
-                plan_.money = json::parse(it->plan.params).value("money", std::string{});
+            if (is_budget(it->plan) && is_on_projects(of_, it->plan)) add_budget(*it);
         each_project([&](const plan_project& one) { plan_.has_chosen = plan_.has_chosen || one.is_chosen; });
         each_project([&](const plan_project& one) {
             if (plan_.has_chosen && !one.is_chosen) return;

@@ -196,25 +196,27 @@ private:
                 break;
             }
         if (budgets.empty()) return project;
-        // A cost that was corrected after the project went on the last ballot is newer than the voted one.
-        const bool is_corrected =
-            cost_range(it_.plan, answer_to(sources.back().carried->answers, "cost")) != project.cost;
         project.is_chosen = false;
         for (const auto& [vote, place] : budgets)
-            if (!project.is_chosen) take_budget(project, *vote, place, is_corrected);
+            if (!project.is_chosen) take_budget(project, *vote, place);
         return project;
     }
 
-    // A budget decides on its projects, whatever other votes preferred, and at the costs that its voters saw.
-    void take_budget(plan_project& project, const held_vote& vote, std::uint32_t place, bool keeps_cost) const {
+    // A budget decides on its projects, whatever other votes preferred. The ballot's amount is also the best estimate
+    // where the working group gave only a range, or nothing.
+    void take_budget(plan_project& project, const held_vote& vote, std::uint32_t place) const {
         const std::string& id = vote.it->plan.options[place].id;
         project.is_chosen = vote.decided.adopts(id);
         project.votes = supporters(vote, place);
         const json params = json::parse(vote.it->plan.params);
         const std::string money = params.value("money", std::string()),
                           plan_money = json::parse(it_.plan.params).value("money", std::string());
-        if (keeps_cost || (!money.empty() && !plan_money.empty() && money != plan_money)) return;
-        if (const auto cost = read_rational(params.at("costs").at(id))) project.cost = cost_band{*cost, *cost};
+        const rational amount = read_rational(params.at("costs").at(id)).value_or(0);
+        project.funding = plan_amount{project.is_chosen ? amount : rational(0), money.empty() ? plan_money : money};
+        const bool is_exact = project.cost && project.cost->upto == project.cost->above;
+        if (!is_exact && !project.original.contains("cost") &&
+            (money.empty() || plan_money.empty() || money == plan_money))
+            project.cost = cost_band{amount, amount};
     }
 
     // A named vote asks who will help; any other vote chooses.

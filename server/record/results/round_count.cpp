@@ -52,8 +52,10 @@ std::vector<std::vector<std::string>> top_of(const outcome& result, std::size_t 
 std::size_t places_of(const outcome& result) {
     std::size_t places = result.winners.size();
     if (result.tied) {
-        const auto is_tied = [&](std::uint32_t option) { return std::ranges::count(result.tied->options, option) > 0; };
-        const auto tied_winners = static_cast<std::size_t>(std::ranges::count_if(result.winners, is_tied));
+        const auto& tied = result.tied->options;
+        const auto is_tied = [&](std::uint32_t option) { return std::count(tied.begin(), tied.end(), option) > 0; };
+        const auto tied_winners =
+            static_cast<std::size_t>(std::count_if(result.winners.begin(), result.winners.end(), is_tied));
         places -= tied_winners - std::min<std::size_t>(tied_winners, result.tied->seats);
     }
     return std::max<std::size_t>(1, places);

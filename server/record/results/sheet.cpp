@@ -229,7 +229,10 @@ std::vector<sheet_words> sentence_of(
     if (auto winners = decided.runoff_winners(); !winners.empty())
         says.push_back({"tie_runoff", {{"options", named_options{std::move(winners)}}}});
     if (decided.tie_break) says.push_back({"tie_broken", {{"options", named_options{decided.tie_break->chosen}}}});
-    if (decided.is != verdict::kind::tied && !decided.open.empty()) says.push_back({"void_next", {{"options", open}}});
+    // Where votes are transferred, the runner-up need not be the one who would win without the annulled option.
+    if (decided.is != verdict::kind::tied && !decided.open.empty())
+        says.push_back(in.form() == result_form::rounds ? sheet_words{"void_vacant"}
+                                                        : sheet_words{"void_next", {{"options", open}}});
     if (decided.excluded > 0) says.push_back({"without_late", {{"n", rational(decided.excluded)}}});
     return says;
 }

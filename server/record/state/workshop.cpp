@@ -130,6 +130,23 @@ attendance workshop::joined(const vote_round& round) const {
     return here;
 }
 
+std::vector<std::pair<std::string, std::string>> item_state::wordings_edited_since(const vote_round& round) const {
+    std::vector<std::pair<std::string, std::string>> edits;
+    for (const amendment& one : amended) {
+        if (one.round < round.number || !round.has_ballots()) continue;
+        for (const auto& [language, text] : one.before.by_language) {
+            const auto& now = one.after.by_language;
+            const auto is_kept = [&old = text](const auto& each) { return each.second == old; };
+            const auto is_its_language = [&code = language](
+                                             const auto& each) { return each.first == code || each.first.empty(); };
+            if (std::none_of(now.begin(), now.end(), is_kept) &&
+                (language.empty() || std::any_of(now.begin(), now.end(), is_its_language)))
+                edits.emplace_back(text, one.after.in(language));
+        }
+    }
+    return edits;
+}
+
 attendance workshop::could_vote(const item_state& of, const vote_round& round) const {
     if (is_by_tables(of.plan)) return {of.plan.options.size(), {}};
     attendance here = round.could_vote ? *round.could_vote : joined(round);

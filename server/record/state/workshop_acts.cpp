@@ -81,6 +81,7 @@ void workshop::take_open(item_state& it, const act& done, const moment& at) {
     it.settled = has_opened_ = true;
     settled_.emplace(it.plan.id, it.plan.ballots);
     if (round.status == item_status::waiting) round.revealed = it.plan.live_results;
+    round.was_reopened = round.was_reopened || (round.status == item_status::closed && round.has_ballots());
     round.status = item_status::open;
     round.check.clear();
     round.could_vote.reset();

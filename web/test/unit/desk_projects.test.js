@@ -61,6 +61,6 @@ test('a project goes on a ballot with its translations, lead and cost, unless it
   );
   assert.deepEqual(rest, []);
   assert.deepEqual(option.text, { ar: 'مختبر', en: 'A lab' });
-  assert.equal(option.detail.en, 'Lead: The $& union · Cost: more than 5000 EUR');
-  assert.equal(option.detail.ar, 'المسؤول: الاتحاد · الكلفة: أكثر من 5000 EUR');
+  assert.equal(option.detail.en, 'Lead: The $& union · Estimate: more than 5000 EUR');
+  assert.equal(option.detail.ar, 'المسؤول: الاتحاد · التقدير: أكثر من 5000 EUR');
 });
