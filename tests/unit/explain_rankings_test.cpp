@@ -119,7 +119,7 @@ TEST_CASE("a drawn comparison is told where it keeps everybody from winning") {
 TEST_CASE("Schulze is explained by chains only where comparisons alone do not decide") {
     const auto plain_win = with_one_best(vote("schulze"));
     CHECK(in(plain_win.decided, "en") == "“Laboratory” wins every comparison; the closest is 3 to 2 against “Brand”.");
-    CHECK(in(plain_win.tie, "en") == "There is no tie for any place.");
+    CHECK(in(plain_win.tie, "en") == "There is no tie to break.");
     const auto why = in_a_circle(vote("schulze"));
     CHECK(
         in(why.how, "en")
@@ -193,10 +193,10 @@ TEST_CASE("a majority at once needs no talk of going out") {
     const auto why =
         hall(vote("irv")).cast(R"({"ranking":["lab"]})", 4).cast(R"({"ranking":["brand"]})", 3).explained();
     CHECK(in(why.decided, "en") == "In round 1, “Laboratory” has 4 of the remaining 7 votes: more than half.");
-    CHECK(in(why.tie, "en") == "There is no tie for any place.");
+    CHECK(in(why.tie, "en") == "There is no tie to break.");
     CHECK(in(why.margin, "en") == "“Laboratory” is 1 vote ahead of “Brand”.");
     CHECK(in(hall(vote("irv", R"({"tie_break":"none"})")).cast(R"({"ranking":["lab"]})").explained().tie, "en") ==
-        "There is no tie for any place.");
+        "There is no tie to break.");
 }
 
 TEST_CASE("ties for going out tell how they were settled") {
@@ -255,7 +255,7 @@ TEST_CASE("the single transferable vote is explained by quota and rounds") {
     CHECK(in(why.decided, "en") == "Elected, in order: “Laboratory” (round 1), “Brand” (round 2).");
     CHECK(in(why.decided, "fr") == "Options retenues, dans cet ordre~: «~Laboratoire~» (tour 1), «~Marque~» (tour 2).");
     CHECK(in(why.decided, "ar") == "المنتخب بالترتيب: «المختبر» (الجولة 1)، «العلامة» (الجولة 2).");
-    CHECK(in(why.tie, "en") == "There is no tie for any place.");
+    CHECK(in(why.tie, "en") == "There is no tie to break.");
     CHECK(in(why.margin, "en") ==
         "In the final count, “Brand” is elected and “Design centre” is not; the margin is 1 vote.");
     CHECK(in(why.margin, "ar") == "في النهاية «العلامة» ضمن المنتخب و«التصميم» خارجه، والفارق صوت واحد.");

@@ -36,9 +36,9 @@ TEST_CASE("plurality: how, what decided, no tie, and by how much") {
     CHECK(in(why.decided, "en") == "“Laboratory” comes first with 5 of 10 votes (50%).");
     CHECK(in(why.decided, "fr") == "«~Laboratoire~» arrive en tête avec 5 voix sur 10 (50~%).");
     CHECK(in(why.decided, "ar") == "في المرتبة الأولى «المختبر»: 5 من أصل 10 أصوات (50%).");
-    CHECK(in(why.tie, "en") == "There is no tie for any place.");
+    CHECK(in(why.tie, "en") == "There is no tie to break.");
     CHECK(in(why.tie, "fr") == "Il n’y a pas d’égalité à départager.");
-    CHECK(in(why.tie, "ar") == "لا تعادل على أي مكان.");
+    CHECK(in(why.tie, "ar") == "لا تعادل يحتاج إلى حسم.");
     CHECK(in(why.margin, "en") == "“Laboratory” is 2 votes ahead of “Brand”.");
     CHECK(in(why.margin, "fr") == "«~Laboratoire~» devance «~Marque~» de 2 voix.");
     CHECK(in(why.margin, "ar") == "الفارق بين «المختبر» والخيار التالي «العلامة»: صوتان.");
