@@ -278,3 +278,15 @@ test('a ranked election names a tie that the order decided, and no successor to 
   await allSay(day, /The place is vacant/u);
   for (const text of Object.values(await documentsOf(day))) assert.doesNotMatch(text, /next in line/u);
 });
+
+test('raised hands count as voters when no phone is present', async (t) => {
+  const day = await open(t, [motion], { groups: ['one', 'two'].map((id) => ({ id, name: id })) }, []);
+  await day.desk.act('open', { item: 'v' });
+  await day.desk.act('hands', { item: 'v', option: 'a', count: 7 });
+  await day.desk.act('close', { item: 'v' });
+  const { groups } = (await day.running.results()).items[0].rounds[0];
+  assert.deepEqual(
+    groups.filter(({ ballots }) => ballots > 0).map(({ ballots, voters }) => [ballots, voters]),
+    [[7, 7]],
+  );
+});

@@ -152,7 +152,8 @@ attendance workshop::could_vote(const item_state& of, const vote_round& round) c
     attendance here = round.could_vote ? *round.could_vote : joined(round);
     // Who raised a hand has no phone that joined.
     here.all += round.hands_raised();
-    if (!here.by_group.empty() && !round.hands.empty()) here.by_group[""] += round.hands_raised();
+    const bool has_groups = !here.by_group.empty() || !groups_in(of.plan).empty();  // also if no phone was present
+    if (has_groups && !round.hands.empty()) here.by_group[""] += round.hands_raised();
     if (const auto eligible = round.box->entitled().eligible) here.all = std::max(*eligible, round.ballots_told());
     return here;
 }
