@@ -159,3 +159,28 @@ inEachEngine(
   },
   ['chromium'],
 );
+
+inEachEngine(
+  'a phone at a full server',
+  (place) => {
+    test('says that the server is full, and joins by itself later', async (t) => {
+      const running = await server(t, agenda()),
+        page = await (await place.context(t)).page(),
+        bye = JSON.stringify({ type: 'bye', reason: 'full', text: 'Sample: the server is full', retry_ms: 200 });
+      let is_full = true;
+      await page.raw.routeWebSocket(/\/ws\//u, async (socket) => {
+        if (!is_full) return void socket.connectToServer();
+        socket.send(bye);
+        await socket.close({ code: 4503 });
+      });
+      await page.raw.route(/\/api\/workshops\//u, (route) => (is_full ? route.abort() : route.continue()));
+      await page.open(running.address('phone', { lang: 'en' }));
+      const text = () => page.eval(() => document.body.innerText);
+      await until('the reason is shown', async () => (await text()).includes('Sample: the server is full'));
+      assert.doesNotMatch(await text(), /Connection lost/u);
+      is_full = false;
+      await until('the phone has joined', async () => !(await text()).includes('is full'));
+    });
+  },
+  ['chromium'],
+);

@@ -312,7 +312,7 @@ function show() {
       it.update(state, view, clock, {
         failed,
         why: connection.text,
-        slow: failed || connection.lost_ms >= LOST_MS,
+        slow: failed || (connection.lost_ms >= LOST_MS && !session?.full_text),
         heard: heard && !lacks_module,
       }),
     state,
@@ -412,7 +412,7 @@ function showLine() {
   setText(
     line,
     trouble === 'lost'
-      ? `${i18n.t('link_lost')} ${session?.outbox.empty ? '' : i18n.t('link_lost_kept')}`.trim()
+      ? `${session?.full_text || i18n.t('link_lost')} ${session?.outbox.empty ? '' : i18n.t('link_lost_kept')}`.trim()
       : trouble
         ? i18n.t(LINES[trouble])
         : '',

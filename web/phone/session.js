@@ -3,7 +3,7 @@
 
 import { BEAT_MS, socketUrl } from '../shared/socket.js';
 import { createStore } from '../shared/store.js';
-import { HELLO, RECEIPT, REFUSED, WELCOME } from '../shared/wire.js';
+import { BYE, HELLO, RECEIPT, REFUSED, WELCOME } from '../shared/wire.js';
 import { groupIn } from './group-view.js';
 import { long_code, namespaceOf, tablet } from './identity.js';
 import { openKept } from './kept.js';
@@ -51,6 +51,7 @@ export function openSession(code, storage, page) {
     renewed = false,
     shown_token = '',
     card_problem = '',
+    full_text = '',
     subscribed = false,
     wants_history = false,
     listener = /** @type {((message: Message) => void)|undefined} */ (undefined);
@@ -137,6 +138,7 @@ export function openSession(code, storage, page) {
   function receive(message) {
     listener?.(message);
     Object.assign(ballot_keys, message.ballot_keys);
+    if (message.type === BYE || message.type === WELCOME) full_text = message.reason === 'full' ? message.text : '';
     if (message.type === REFUSED || message.type === RECEIPT) outbox.answer(message);
     // A secret ballot came another way, and its receipt has neither id nor choice. A welcome matches it with this phone's own.
     if (message.type === RECEIPT && !message.id) link.hello();
@@ -204,6 +206,10 @@ export function openSession(code, storage, page) {
     /** Why the last card was not accepted. */
     get card_problem() {
       return card_problem;
+    },
+    /** The server's words while it has no room for this phone. */
+    get full_text() {
+      return full_text;
     },
     now: link.now,
     send: link.send,
