@@ -27,9 +27,19 @@ import { detectEncoding } from '../shared/text_input.js';
 
 const PIECE = 128 * 1024;
 
+/** @param {Blob | Uint8Array} log @param {number} at */
+async function pieceOf(log, at) {
+  if (log instanceof Uint8Array) return log.slice(at, at + PIECE);
+  try {
+    return new Uint8Array(await log.slice(at, at + PIECE).arrayBuffer());
+  } catch (error) {
+    throw Object.assign(new Error(/** @type {Error} */ (error).message), { name: 'Unreadable' });
+  }
+}
+
 /**
  * Rejects with an error named Unreadable if the browser cannot read the file: it was moved, or its disk is gone.
- * @param {Blob} log @param {import('./library.js').Knows} knows @param {Library | null} library
+ * @param {Blob | Uint8Array} log @param {import('./library.js').Knows} knows @param {Library | null} library
  * @param {{progress: (share: number) => void, now?: () => number}} world
  * @returns {Promise<Examined>}
  */
@@ -42,21 +52,15 @@ export async function examine(log, knows, library, { progress, now = () => perfo
   const second = createReplay();
   let decoder = new TextDecoder();
   let rest = '';
-  for (let at = 0; at < log.size; at += PIECE) {
-    const bytes = new Uint8Array(
-      await log
-        .slice(at, at + PIECE)
-        .arrayBuffer()
-        .catch((error) => {
-          throw Object.assign(new Error(error.message), { name: 'Unreadable' });
-        }),
-    );
+  const size = log instanceof Uint8Array ? log.length : log.size;
+  for (let at = 0; at < size; at += PIECE) {
+    const bytes = await pieceOf(log, at);
     if (at === 0) decoder = new TextDecoder(detectEncoding(bytes), { ignoreBOM: true });
     library?.add(bytes);
     const lines = (rest + decoder.decode(bytes, { stream: true })).split('\n');
     rest = lines.pop() ?? '';
     lines.forEach(second.add);
-    progress(0.9 * Math.min(1, (at + PIECE) / log.size));
+    progress(0.9 * Math.min(1, (at + PIECE) / size));
   }
   rest += decoder.decode();
   result.finding = library?.finish() ?? null;
@@ -64,7 +68,7 @@ export async function examine(log, knows, library, { progress, now = () => perfo
   if (!is_cut_off) second.add(rest);
   const book = second.finish();
   result.book = summaryOf(book);
-  if (result.finding?.not_a_log ?? (!book.entries && log.size > 0)) return { ...result, end: 'not-a-log' };
+  if (result.finding?.not_a_log ?? (!book.entries && size > 0)) return { ...result, end: 'not-a-log' };
   result.workshop = library ? (result.finding?.workshop ?? null) : workshopOf(book);
   const items = result.workshop?.items ?? [],
     votes = votesOf(book);

@@ -18,7 +18,18 @@ const packed = () => document.getElementById('library')?.textContent?.trim() ?? 
  * @param {Job} job @param {(share: number) => void} progress @param {AbortSignal} signal
  * @returns {Promise<import('./examine.js').Examined & {plan?: import('../shared/wire.js').Plan} | null>} null if it was stopped
  */
-export const examineFile = (job, progress, signal) => runJob(script, { ...job, packed: packed() }, progress, signal);
+export async function examineFile(job, progress, signal) {
+  const run = (/** @type {Blob | Uint8Array} */ log) =>
+    runJob(script, { ...job, log, packed: packed() }, progress, signal);
+  try {
+    return await run(job.log);
+  } catch (error) {
+    // In WebKit, a worker of a page that was opened from a file can read no Blob. The page itself can.
+    const bytes = isUnreadable(error) ? await job.log.arrayBuffer().catch(() => null) : null;
+    if (!bytes) throw error;
+    return run(new Uint8Array(bytes));
+  }
+}
 
 /** @returns {Promise<boolean>} whether this page has the library, and this browser can run it */
 export const hasLibrary = () => runJob(script, { packed: packed() }, () => {}).catch(() => false);

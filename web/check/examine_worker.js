@@ -12,7 +12,7 @@ import { bytesOf, openLibrary } from './library.js';
 async function unpack(packed) {
   if (packed === '') return null;
   try {
-    const plain = new Blob([bytesOf(packed)]).stream().pipeThrough(new DecompressionStream('gzip'));
+    const plain = new Response(bytesOf(packed)).body?.pipeThrough(new DecompressionStream('gzip'));
     return await openLibrary(new Uint8Array(await new Response(plain).arrayBuffer()));
   } catch (error) {
     console.warn(error);
