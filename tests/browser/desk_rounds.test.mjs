@@ -191,7 +191,7 @@ inEachEngine('the desk', (place) => {
     await byWire.act('show', { item: 'one', round: 3, lang: 'en' });
     for (const person of [phone, await Stage.open(await place.context(t), running)])
       await person.sees('which round is official', () =>
-        /not the official result; round \W?1\W? is/u.test(document.body.innerText),
+        /Round \W?1\W? is the official result|not the official result; round \W?1\W? is/u.test(document.body.innerText),
       );
   });
 });

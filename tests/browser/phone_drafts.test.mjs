@@ -29,6 +29,19 @@ async function phoneAt(place, t, name, change = {}) {
 
 const isShown = (phone, selector) =>
   phone.page.eval((wanted) => [...document.querySelectorAll(wanted)].some((each) => each.checkVisibility()), selector);
+/** Types into the field that has the focus. */
+const insertText = (phone, text) => phone.page.eval((typed) => document.execCommand('insertText', false, typed), text);
+
+async function fill(phone, selector, text) {
+  await until(`${selector} is shown`, () => isShown(phone, selector));
+  await phone.page.eval((wanted) => {
+    const field = document.querySelector(wanted);
+    field.focus();
+    field.select();
+  }, selector);
+  await insertText(phone, text);
+}
+
 const fields = (phone) =>
   phone.page.eval(() => [...document.querySelectorAll('[data-word]')].map(({ value }) => value).filter(Boolean));
 const hint = (phone) =>
@@ -53,13 +66,14 @@ inEachEngine('entered text', (place) => {
       const actions = {
         async type() {
           const count = await phone.page.eval(() => document.querySelectorAll('[data-word]:enabled').length),
-            field = phone.page.raw
-              .locator('[data-word]:enabled')
-              .nth(Math.floor(random.number(`field ${steps.length}`) * count)),
+            at = Math.floor(random.number(`field ${steps.length}`) * count),
             word = `فكرة${steps.length}x`;
-          await field.focus();
-          await phone.page.press('End');
-          await phone.page.raw.keyboard.insertText(word);
+          await phone.page.eval((index) => {
+            const field = document.querySelectorAll('[data-word]:enabled')[index];
+            field.focus();
+            field.setSelectionRange(field.value.length, field.value.length);
+          }, at);
+          await insertText(phone, word);
           entered.push(word);
         },
         async send() {
@@ -122,17 +136,17 @@ inEachEngine('entered text', (place) => {
         const shown = (await fields(phone)).join();
         for (const word of entered) assert.ok(shown.includes(word), `${word} is lost after ${steps}`);
       }
-      assert.deepEqual(phone.page.errors, []);
+      assert.deepEqual(phone.page.errors ?? [], []); // the driver of WebKit reports none
     });
 
   test('that is too long stays whole until it is shortened', async (t) => {
     const { phone, ballots } = await phoneAt(place, t, 'ideas'),
       text = `${'word '.repeat(24)}1500`;
-    await phone.page.raw.fill('[data-word="0"]', text);
+    await fill(phone, '[data-word="0"]', text);
     await phone.send();
     assert.equal(await hint(phone), 'Shorten the text marked in red.');
     assert.deepEqual([await fields(phone), await ballots()], [[text], []]);
-    await phone.page.raw.fill('[data-word="0"]', text.slice(5));
+    await fill(phone, '[data-word="0"]', text.slice(5));
     await phone.send();
     await phone.seesState('counted');
     assert.deepEqual((await ballots())[0].ballot, { words: [text.slice(5)] });
@@ -141,8 +155,8 @@ inEachEngine('entered text', (place) => {
   test('that a countdown had to shorten is shown in full, without the ideas that arrived whole', async (t) => {
     const { desk, phone, ballots } = await phoneAt(place, t, 'ideas'),
       text = `${'word '.repeat(30)}end`;
-    await phone.page.raw.fill('[data-word="0"]', 'A short idea');
-    await phone.page.raw.fill('[data-word="1"]', text);
+    await fill(phone, '[data-word="0"]', 'A short idea');
+    await fill(phone, '[data-word="1"]', text);
     await desk.act('countdown', { item: 'ideas', seconds: 600, then: 'close' });
     await phone.sees('the countdown', () => document.body.innerText.includes('submitted automatically'));
     await phone.page.eval(() => {
@@ -167,7 +181,7 @@ inEachEngine('entered text', (place) => {
 
   test('that a new round interrupted can still be copied', async (t) => {
     const { desk, phone } = await phoneAt(place, t, 'ideas');
-    await phone.page.raw.fill('[data-word="0"]', 'An unfinished idea');
+    await fill(phone, '[data-word="0"]', 'An unfinished idea');
     for (const command of ['close', 'round', 'open']) await desk.act(command, { item: 'ideas' });
     await phone.sees(
       'the text is above the new form',
@@ -196,7 +210,7 @@ inEachEngine('entered text', (place) => {
     await phone.marks({ choice: 'lab' });
     await phone.send();
     assert.equal(await hint(phone), 'Enter your name first.');
-    await phone.page.raw.keyboard.type('Sample voter'); // the field has the focus
+    await insertText(phone, 'Sample voter'); // the field has the focus
     await phone.page.reload();
     await phone.isKnown();
     await phone.send();
@@ -281,7 +295,7 @@ inEachEngine('a choice', (place) => {
     await phone.givesName('Smaple');
     await phone.votes({ choice: 'lab' });
     await phone.presses('change-name');
-    await phone.page.raw.fill('[data-name]', 'Sample');
+    await fill(phone, '[data-name]', 'Sample');
     await phone.page.press('Enter');
     await until('the ballot is cast again', async () => (await ballots()).length === 2);
     await desk.act('close', { item: 'named' });

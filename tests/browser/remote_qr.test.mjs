@@ -28,9 +28,12 @@ inEachEngine(
       await desk.click('[data-act="remote-qr"]');
       await settle(desk.page);
       assert.deepEqual(await violationsWherePossible(desk.page), []);
-      await desk.page.raw.locator('[data-part="remote"] .qr').screenshot({ path: picture });
+      await desk.page.eval(() =>
+        document.querySelector('[data-part="remote"] .qr').scrollIntoView({ block: 'center' }),
+      );
+      await desk.page.screenshot(picture);
       const decoded = execFileSync('zbarimg', ['--quiet', '--raw', '--nodbus', picture], { encoding: 'utf8' });
-      assert.equal(decoded.trim(), pages.desk);
+      assert.ok(decoded.split('\n').includes(pages.desk), decoded);
       await desk.page.press('Escape');
       await opensLinks();
     });
