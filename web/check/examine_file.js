@@ -11,6 +11,9 @@ import { runJob } from '../recount/worker.js';
  * @property {boolean} [with_plan]
  */
 
+/** In WebKit, the worker of a page that was opened from a file can read no Blob. The page then reads for it. */
+let can_worker_read = true;
+
 /** The WebAssembly library, as the page carries it. */
 const packed = () => document.getElementById('library')?.textContent?.trim() ?? '';
 
@@ -21,14 +24,17 @@ const packed = () => document.getElementById('library')?.textContent?.trim() ?? 
 export async function examineFile(job, progress, signal) {
   const run = (/** @type {Blob | Uint8Array} */ log) =>
     runJob(script, { ...job, log, packed: packed() }, progress, signal);
-  try {
-    return await run(job.log);
-  } catch (error) {
-    // In WebKit, a worker of a page that was opened from a file can read no Blob. The page itself can.
-    const bytes = isUnreadable(error) ? await job.log.arrayBuffer().catch(() => null) : null;
-    if (!bytes) throw error;
-    return run(new Uint8Array(bytes));
-  }
+  if (can_worker_read)
+    try {
+      return await run(job.log);
+    } catch (error) {
+      if (!isUnreadable(error)) throw error;
+    }
+  const bytes = await job.log.arrayBuffer().catch(({ message }) => {
+    throw Object.assign(new Error(message), { name: 'Unreadable' });
+  });
+  can_worker_read = false;
+  return run(new Uint8Array(bytes));
 }
 
 /** @returns {Promise<boolean>} whether this page has the library, and this browser can run it */
