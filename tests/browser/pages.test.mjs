@@ -102,7 +102,10 @@ inEachEngine(
         );
       const [name, tick] = await places();
       assert.ok(name > tick, 'in Arabic the name stands at the right');
+      const overflow = () => phone.page.eval(() => Math.max(0, document.scrollingElement.scrollWidth - innerWidth));
+      assert.equal(await overflow(), 0, 'in Arabic the page does not scroll sideways');
       await phone.setsLanguage('en');
+      assert.equal(await overflow(), 0, 'in English the page does not scroll sideways');
       const [englishName, englishTick] = await places();
       assert.ok(englishName < englishTick, 'in English at the left');
       // A line that mixes scripts keeps the order of its parts: the Latin name reads from left to right inside it.
