@@ -49,7 +49,12 @@ async function groupWork(t, place, ...sheets) {
   const reads = (where, text) =>
     desk.sees(
       `${where} says ${text}`,
-      (at, wanted) => document.querySelector(at)?.innerText.includes(wanted),
+      // Only some browsers keep the bidi isolates in innerText.
+      (at, wanted) =>
+        document
+          .querySelector(at)
+          ?.innerText.replace(/[\u2068\u2069]/g, '')
+          .includes(wanted),
       where,
       text,
     );
@@ -136,7 +141,7 @@ inEachEngine(
       await desk.click(cell('1-1', 'cost'));
       await desk.picks(ANSWER, 'b');
       await saves();
-      await reads(cell('1-1', 'cost'), '\u20685000\u2069 to \u206820,000 EUR');
+      await reads(cell('1-1', 'cost'), '5000 to 20,000 EUR');
       await desk.click(cell('1-1', 'cost'));
       await fills('[data-field="project-amount"]', '٣٥٬٠٠٠');
       await saves();

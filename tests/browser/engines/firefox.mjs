@@ -20,7 +20,7 @@ async function clickable(selector) {
   const now = box();
   const still = ['left', 'top', 'width', 'height'].every((side) => before[side] === now[side]);
   if (!still || now.width === 0 || now.height === 0) return null;
-  const middle = [now.left + now.width / 2, now.top + now.height / 2];
+  const middle = [now.left + now.width / 2, now.top + now.height / 2].map(Math.round); // as the driver does
   // What lies under a foot that sticks is first scrolled from under it, as far as that goes.
   const seen = document.elementFromPoint(...middle);
   if (!seen || element.contains(seen)) return middle;
