@@ -65,6 +65,20 @@ inEachEngine(
       );
       assert.ok(states >= 20, `every state was looked at: ${states}`);
     });
+
+    test('reports a control under a sticky bar only if scrolling cannot uncover it', async (t) => {
+      const page = await (await place.context(t)).page();
+      await page.viewport(360, 600);
+      const reported = async (gap) => {
+        await page.raw.setContent(`<!doctype html><body style="margin:0">
+          <div style="height:542px"></div>
+          <button id="covered" style="display:block;width:100%;height:48px;margin-bottom:${gap}px">A</button>
+          <button style="position:sticky;bottom:0;display:block;width:100%;height:48px">B</button>`);
+        return (await violations(page)).some((line) => line.startsWith('target-size: #covered'));
+      };
+      assert.equal(await reported(-38), true);
+      assert.equal(await reported(200), false);
+    });
   },
   ['chromium'],
 );

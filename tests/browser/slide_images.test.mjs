@@ -199,11 +199,7 @@ inEachEngine(
       await phone.seesPaper();
       assert.equal(await isShown(phone, '.viewer'), false, 'the vote takes the screen');
       await seesImages(phone, '.thumbnail img');
-      // Waiting for a lazy image may stop the page anywhere, also with a button halfway under the bottom bar.
-      for (const top of [0, 1e4]) {
-        await phone.page.eval((to) => scrollTo(0, to), top);
-        assert.deepEqual(await violations(phone.page), []);
-      }
+      assert.deepEqual(await violations(phone.page), []);
       await phone.click('[data-option="design"] .magnifier');
       await seesElement(phone, '.viewer [data-first]');
       assert.deepEqual(await violations(phone.page), []);

@@ -29,10 +29,23 @@ export async function violations(page, rules = everything) {
   if (!(await page.eval(() => typeof window.axe === 'object'))) await page.run(axeSource());
   await settle(page); // text that is still fading in has too little contrast
   return page.eval(async (runOnly) => {
-    const { violations: found } = await window.axe.run(document, { resultTypes: ['violations'], runOnly });
-    return found.flatMap(({ id, nodes }) =>
-      nodes.map(({ target, failureSummary }) => `${id}: ${target.join(' ')}: ${failureSummary.replace(/\s+/g, ' ')}`),
-    );
+    const run = async (scope, only) =>
+      (await window.axe.run(scope, { resultTypes: ['violations'], elementRef: true, runOnly: only })).violations;
+    // Any control can be halfway under a sticky bar at some scroll position, so it is measured again in the middle of the window.
+    async function isTooSmallInView(element) {
+      const { scrollX: left, scrollY: top } = window,
+        box = element.getBoundingClientRect();
+      scrollBy({ top: box.top + box.height / 2 - innerHeight / 2, behavior: 'instant' });
+      const found = await run(element, ['target-size']);
+      scrollTo({ left, top, behavior: 'instant' });
+      return found.length > 0;
+    }
+    const lines = [];
+    for (const { id, nodes } of await run(document, runOnly))
+      for (const { element, target, failureSummary } of nodes)
+        if (id !== 'target-size' || !element || (await isTooSmallInView(element)))
+          lines.push(`${id}: ${target.join(' ')}: ${failureSummary.replace(/\s+/g, ' ')}`);
+    return lines;
   }, rules);
 }
 
