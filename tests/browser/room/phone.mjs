@@ -38,6 +38,12 @@ export class Phone extends Person {
   }
 
   async setsLanguage(lang) {
+    // The first view can appear before the list is filled.
+    await this.sees(
+      `the phone offers ${lang}`,
+      (wanted) => !!document.querySelector(`[data-action="lang"] option[value="${wanted}"]`),
+      lang,
+    );
     await this.picks('[data-action="lang"]', lang);
     await this.seesLanguage(lang);
   }
