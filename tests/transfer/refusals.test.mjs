@@ -130,10 +130,13 @@ for (const kind of ['a new workshop', 'an update'])
     await assertServes(imported, ...added);
   });
 
+/** Allowed for the sanitizers' own memory. With all of UBSan's checks, `sawt --version` alone takes 165 MB. */
+const SANITIZER_MEGABYTES = process.env.SAWT_ALL_UBSAN_CHECKS === 'ON' ? 140 : 60;
+
 /** Imports with at most so much memory. The address sanitizer reserves terabytes, so it enforces the cap itself. */
 function importWithin(megabytes, bytes) {
   const words = [program, 'import', fileWith(bytes), '--data', join(scratchFolder().path, 'data')],
-    cap = `hard_rss_limit_mb=${megabytes + 60}:max_allocation_size_mb=${megabytes}:quarantine_size_mb=4`,
+    cap = `hard_rss_limit_mb=${megabytes + SANITIZER_MEGABYTES}:max_allocation_size_mb=${megabytes}:quarantine_size_mb=4`,
     env = { ...process.env, ASAN_OPTIONS: `${process.env.ASAN_OPTIONS ?? ''}:${cap}`, MIMALLOC_ARENA_RESERVE: '0' };
   const limits = process.env.SAWT_SANITIZE ? [] : [`--data=${megabytes * MEGABYTE}`];
   return spawnSync('prlimit', ['--cpu=60', ...limits, ...words], { env, encoding: 'utf8' });
