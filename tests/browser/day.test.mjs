@@ -93,7 +93,7 @@ inEachEngine(
       await other.sees('the phone asks for the table', () => !!document.querySelector('main [data-option="1"]'));
       await other.click('[data-option="1"]');
       await stage.sees('two answers are in', () => document.querySelector('[data-table="1"]')?.dataset.answers === '2');
-      // The answers move the button when they arrive, and WebKit's driver does not wait for that.
+      // The button may move when the answers arrive, and WebKit's driver does not wait for it to stop.
       await other.sees('it shows the answers so far', () => document.body.innerText.includes('اتحاد الصناعات'));
       await other.presses('write');
       await other.sees('it goes on at the third question', () =>
