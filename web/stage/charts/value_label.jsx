@@ -86,7 +86,7 @@ function useCountUp(value, delay_ms) {
 /** @param {{part: ReturnType<typeof layoutParts>['placed'][0], delay_ms: number}} props */
 function Figure({ part: { text, value, x, size, weight }, delay_ms }) {
   const { i18n } = useProjector();
-  const counting = useCountUp(value ?? NaN, delay_ms),
+  const counting = useCountUp(value ?? 0, delay_ms),
     shown = counting === null || !Number.isInteger(value) ? text : i18n.number(counting);
   return <Text class="figure" lines={[shown]} x={x} size={size} weight={weight} />;
 }
