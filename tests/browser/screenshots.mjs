@@ -1,4 +1,4 @@
-// Regenerates every image in docs/images, in English and Arabic: node tests/browser/screenshots.mjs
+// Regenerates the screenshots in docs/images, in English and Arabic: node tests/browser/screenshots.mjs
 
 import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
