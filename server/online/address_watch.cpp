@@ -78,8 +78,8 @@ void address_watch::keep_checking() {
                 question_ = question;
                 answer_ = answer;
             }
-            const check_result result =
-                result_of(client.get(address, std::string(net::online_check_path) + "?question=" + question), answer);
+            const std::string target = std::string(net::online_check_path).append("?question=").append(question);
+            const check_result result = result_of(client.get(address, target), answer);
             if (is_stopping_) return;
             tell([&](reachability& state, reachability::time now) {
                 state.checked(address, result);
