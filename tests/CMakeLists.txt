@@ -41,7 +41,7 @@ add_library(sawt_test_headers OBJECT headers.cpp)
 target_link_libraries(sawt_test_headers PRIVATE sawt::sawt sawt_catch sawt_options)
 sawt_precompile(sawt_test_headers PRIVATE ${CMAKE_CURRENT_SOURCE_DIR}/catch.hpp <nlohmann/json.hpp> <boost/multiprecision/cpp_int.hpp>)
 
-foreach(folder unit counting install core formats downloads log fuzz kill faults room sim nodes net hall cli lifecycle images transfer workspaces online releases plain plan privacy docs vectors load)
+foreach(folder unit counting install core formats downloads log fuzz kill faults room sim nodes net hall cli lifecycle images transfer workspaces online releases plain plan documents privacy docs vectors load)
   add_subdirectory(${folder})
   set_property(DIRECTORY ${folder} PROPERTY LABELS ${folder})  # the areas of `./dev test quick`
 endforeach()
