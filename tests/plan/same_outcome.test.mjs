@@ -1,4 +1,5 @@
 // The report, the Word file and the slides say what a figure counts, and what was annulled or left out.
+// The meetings of tests/documents cover more cases.
 
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
@@ -46,66 +47,6 @@ async function allSay(day, pattern) {
   for (const [name, text] of Object.entries(await documentsOf(day))) assert.match(text, pattern, name);
 }
 
-test('weighted totals are called weighted', async (t) => {
-  const groups = [
-      { id: 'large', name: 'Large', weight: 3 },
-      { id: 'small', name: 'Small' },
-    ],
-    priorities = vote('approval', { id: 'priorities', params: { seats: 2 } }),
-    day = await open(t, [motion, priorities], { groups }, ['large', 'large', 'small', 'small', 'small']);
-  await day.holds('v', choices('aabbb'));
-  await day.holds('priorities', approvals('a', 'ab', 'b', 'c', 'a'));
-  await allSay(day, /Approved\. 6 in favour, 3 against \(weighted by group\)/u);
-  await allSay(day, /78% of the votes \(weighted by group\)/u);
-  assert.match(await recountOf(day), /The totals are weighted by group/u);
-});
-
-test('raised hands are named beside the ballots', async (t) => {
-  const day = await open(t, [motion]);
-  await day.desk.act('open', { item: 'v' });
-  for (const [option, count] of Object.entries({ a: 7, b: 2 }))
-    await day.desk.act('hands', { item: 'v', option, count });
-  choices('ab').forEach((ballot, at) => day.hall[at].cast('v', ballot));
-  await Promise.all(day.hall.map((voter) => voter.settled()));
-  await day.desk.act('close', { item: 'v' });
-  await allSay(day, /2 phones · 9 raised hands/u);
-  assert.match(await recountOf(day), /The ballots include 9 raised hands/u);
-});
-
-test('the place of an annulled priority is vacant, not tied, and the reason is given', async (t) => {
-  const day = await open(t, [vote('approval', { params: { seats: 2 } })]);
-  await day.holds('v', approvals('abc', 'ab', 'a'));
-  await day.desk.act('void', { item: 'v', option: 'b', text: 'Conflict of interest' });
-  await allSay(day, /Conflict of interest/u);
-  const { report, word } = await documentsOf(day);
-  for (const text of [report, word]) {
-    assert.match(text, /An annulment left a place vacant\. “Option c” is next in line/u);
-    assert.doesNotMatch(text, /is tied/u);
-  }
-});
-
-test('an annulled round is in the Word file, and a replaced one is marked in the report', async (t) => {
-  const day = await open(t, [vote('plurality')]);
-  await day.holds('v', choices('aab'));
-  await day.desk.act('void', { item: 'v', text: 'Closed too early' });
-  for (const [at, ballots] of ['bbc', 'cca'].entries()) {
-    await day.desk.act('round', { item: 'v' });
-    await day.holds('v', choices(ballots), at + 2);
-  }
-  const { report, word } = await documentsOf(day);
-  assert.match(word, /Closed too early”\. Until then, the vote had adopted “Option a”/u);
-  assert.doesNotMatch(word, /nothing had been adopted/u);
-  assert.match(report, /Round 2 of 3 \(not the official result\)/u);
-  const workbook = await workbookOf(day);
-  assert.match(workbook, /Round 2 of 3 \(not the official result\)/u);
-  assert.match(workbook, /Option b[^<]* \(not the official result\)/u);
-  assert.doesNotMatch(workbook, /(Round 3 of 3|Option c[^<]*) \(not the official result\)/u);
-  const [, first, second, third] = (await recountOf(day)).split(/, round \d/u);
-  assert.match(first, /This round was annulled: Closed too early/u);
-  assert.match(second, /not the official result; round 3 is/u);
-  assert.doesNotMatch(third, /official|annulled/u);
-});
-
 test('an annulled project is not called funded, and the others are numbered without it', async (t) => {
   const day = await open(t, [vote('pb_greedy', { params: { budget: 100, costs: { a: 30, b: 30, c: 30 } } })]);
   await day.holds('v', approvals('abc', 'ab', 'a'));
@@ -141,23 +82,6 @@ test('a total says that it leaves out a priority that was not adopted, and one c
   ]);
   await allSay(day, /total for the projects of the adopted priorities: 300/u);
   assert.match((await documentsOf(day)).report, /100\s*Project 1\.1 only/u);
-});
-
-test('groups that were not counted separately are not called small', async (t) => {
-  const groups = ['one', 'two'].map((id) => ({ id, name: id })),
-    members = groups.flatMap(({ id }) => Array(6).fill(id)),
-    day = await open(t, [{ ...motion, secrecy: 'secret' }], { groups }, members);
-  await day.holds('v', choices('aaaaaaabbbbb'));
-  const { report, word } = await documentsOf(day);
-  for (const text of [report, word]) assert.doesNotMatch(text, /Small groups|Other groups/u);
-});
-
-test('with voting cards, the report does not say that devices are counted', async (t) => {
-  const groups = [{ id: 'one', name: 'One' }],
-    reportWith = async (admission) =>
-      (await documentsOf(await open(t, [motion], { groups, settings: { admission } }, []))).report;
-  assert.match(await reportWith('open'), /counted per device/u);
-  assert.match(await reportWith('cards'), /cannot be deduced\. Each voting card has one vote\./u);
 });
 
 test('a budget decides which projects are selected, and documents state their funding', async (t) => {
@@ -204,42 +128,6 @@ test('a motion keeps its note, and a later change of its wording is marked', asy
   assert.equal((await roundFor(day, 'stage')).edited, undefined);
 });
 
-test('a translation that was corrected after the vote is marked', async (t) => {
-  const day = await open(t, [{ ...motion, title: { ar: 'رسم 600', en: 'A fee of 60' } }], { languages: ['ar', 'en'] });
-  await day.holds('v', choices('aab'));
-  await day.desk.act('amend', { item: 'v', text: { ar: 'رسم 600', en: 'A fee of 600' } });
-  await allSay(day, /A translation was corrected after people had voted/u);
-  assert.match((await documentsOf(day)).word, /“A fee of 60” is now “A fee of 600”/u);
-  assert.match(await recountOf(day), /"A fee of 60" became "A fee of 600"/u);
-});
-
-test('more ballots than eligible voters are not shown as a full turnout', async (t) => {
-  const day = await open(t, [{ ...motion, params: { eligible: 2 } }]);
-  await day.holds('v', choices('aab'));
-  await allSay(day, /There are more ballots \(3\) than eligible voters \(2\)/u);
-  await allSay(day, /3 of 2/u);
-  assert.match(await recountOf(day), /more ballots than the 2 eligible voters/u);
-});
-
-test('a card that was revoked under a quorum is mentioned', async (t) => {
-  const day = await open(t, [{ ...motion, params: { quorum: '1/2' } }], { settings: { admission: 'cards' } }, []);
-  await day.desk.act('cards', { count: 3 });
-  for (const command of ['open', 'close']) await day.desk.act(command, { item: 'v' });
-  assert.doesNotMatch((await documentsOf(day)).report, /issued or revoked/u);
-  await day.desk.act('open', { item: 'v' });
-  await day.desk.act('revoke', { card: 3 });
-  await day.desk.act('close', { item: 'v' });
-  await allSay(day, /Voting cards were issued or revoked while this vote was open/u);
-});
-
-test('a tied motion is not called undecided', async (t) => {
-  const day = await open(t, [motion]);
-  await day.holds('v', choices('ab'));
-  const workbook = await workbookOf(day);
-  assert.match(workbook, /Rejected/u);
-  assert.doesNotMatch(workbook, /still need to decide/u);
-});
-
 test('with equal weights, as many options come first as there are places, or the tie is named', async (t) => {
   const groups = ['large', 'small'].map((id) => ({ id, name: id })),
     members = [...Array(10).fill('large'), ...Array(5).fill('small')];
@@ -264,19 +152,6 @@ test('a vote that was reopened or repeated says so wherever its result is', asyn
   await day.holds('v', choices('bba'), 2);
   await day.desk.act('stands', { item: 'v', round: 1 });
   await allSay(day, /held more than once\. Round 1 is the official one/u);
-});
-
-test('a ranked election names a tie that the order decided, and no successor to an annulled winner', async (t) => {
-  const day = await open(t, [vote('irv', { options: optionsOf('ab') })]);
-  await day.holds(
-    'v',
-    ['ab', 'ba'].map((ids) => ({ ranking: [...ids].map((id) => [id]) })),
-  );
-  await allSay(day, /A tie between “Option a” and “Option b” was decided by the order of the options/u);
-  assert.match(await recountOf(day), /A tie was decided by the order of the options/u);
-  await day.desk.act('void', { item: 'v', option: 'a', text: 'Not eligible' });
-  await allSay(day, /The place is vacant/u);
-  for (const text of Object.values(await documentsOf(day))) assert.doesNotMatch(text, /next in line/u);
 });
 
 test('raised hands count as voters when no phone is present', async (t) => {
