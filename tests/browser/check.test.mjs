@@ -15,6 +15,7 @@ import { until } from '../support/until.mjs';
 import { agenda } from './room/agenda.mjs';
 import { colours, settle, violations } from './room/axe.mjs';
 import { isFull, rotated } from './room/sampling.mjs';
+import { errorsOf } from './room/skipped_checks.mjs';
 import { atEnd, inEachEngine } from './room/suite.mjs';
 
 const kept = {};
@@ -168,7 +169,7 @@ inEachEngine('the check page from a stick', (place) => {
       [],
       'it asked for nothing',
     );
-    assert.deepEqual(checking.page.errors ?? [], []);
+    assert.deepEqual(errorsOf(checking.page), []);
   });
 
   test('opens the ZIP export, and a log that an editor saved', async (t) => {

@@ -12,6 +12,7 @@ import { scratchFolder } from '../support/program.mjs';
 import { until } from '../support/until.mjs';
 import { violationsWherePossible } from './room/axe.mjs';
 import { madeLog } from './room/made_logs.mjs';
+import { errorsOf } from './room/skipped_checks.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
 const { path: folder } = scratchFolder();
@@ -147,7 +148,7 @@ inEachEngine('the comparison of workshops', (place) => {
       ),
       [],
     );
-    assert.deepEqual(page.errors ?? [], []);
+    assert.deepEqual(errorsOf(page), []);
   });
 
   test('keeps a question and an option that were typed over apart until one click confirms each', async (t) => {

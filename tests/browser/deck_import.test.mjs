@@ -8,7 +8,6 @@ import { test } from 'node:test';
 import { wordsOf } from '../../web/words/books.js';
 import { need } from '../support/packages.mjs';
 import { until } from '../support/until.mjs';
-import { engines } from './engines/index.mjs';
 import { settle, violations } from './room/axe.mjs';
 import { choosesInAddMenu, entersMode, saves } from './room/editor.mjs';
 import { annotatedPdf, arabicPdf, encryptedPdf, plainPdf, scansAndFontsPdf } from './room/pdf_files.mjs';
@@ -26,6 +25,7 @@ import {
   selectsPage,
   waitsForImport,
 } from './room/presenting.mjs';
+import { few } from './room/sampling.mjs';
 import { inEachEngine, server } from './room/suite.mjs';
 
 const ARABIC = wordsOf('desk').ar;
@@ -106,7 +106,7 @@ inEachEngine(
       assert.deepEqual(await desk.page.eval(() => window.violated), []);
     });
   },
-  engines,
+  few('chromium'),
 );
 
 inEachEngine(

@@ -189,9 +189,12 @@ inEachEngine('the desk', (place) => {
     await phone.sees('its own vote of that round', () => document.querySelector('main').innerText.includes('My vote'));
 
     await byWire.act('show', { item: 'one', round: 3, lang: 'en' });
-    for (const person of [phone, await Stage.open(await place.context(t), running)])
-      await person.sees('which round is official', () =>
-        /Round \W?1\W? is the official result|not the official result; round \W?1\W? is/u.test(document.body.innerText),
-      );
+    await phone.sees('that its round is not official', () =>
+      /not the official result; round \W?1\W? is/u.test(document.body.innerText),
+    );
+    const stage = await Stage.open(await place.context(t), running);
+    await stage.sees('which round is official', () =>
+      /Round \W?1\W? is the official result/u.test(document.body.innerText),
+    );
   });
 });

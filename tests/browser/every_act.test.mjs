@@ -16,6 +16,7 @@ import { kindsAgenda } from './room/kinds.mjs';
 import { Records } from './room/people.mjs';
 import { recount } from './room/recount.mjs';
 import { few } from './room/sampling.mjs';
+import { errorsOf } from './room/skipped_checks.mjs';
 import { atEnd, facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
 const acts = [...readFileSync(join(top, 'server/record/state/deeds.cpp'), 'utf8').matchAll(/^ +\{"(\w+)", "/gm)].map(
@@ -133,7 +134,7 @@ inEachEngine(
       const records = await Records.open(await place.context(t), running);
       assert.equal(await records.checks(), 'right');
       assert.deepEqual(await cardsOf(records.page), whole);
-      assert.deepEqual(records.page.errors ?? [], []);
+      assert.deepEqual(errorsOf(records.page), []);
 
       const folder = mkdtempSync(join(tmpdir(), 'sawt-acts-'));
       atEnd(t, () => rmSync(folder, { recursive: true, force: true }));
@@ -146,7 +147,7 @@ inEachEngine(
         tell: () => page.eval(() => document.body.innerText.slice(0, 800)),
       });
       assert.notEqual(await page.eval(() => document.querySelector('.finding').dataset.verdict), 'altered');
-      assert.deepEqual(page.errors ?? [], []);
+      assert.deepEqual(errorsOf(page), []);
       const counted = new Map(await cardsOf(page)),
         alone = await page.eval(() => document.querySelector('.finding').dataset.programs === '1');
       const finding = await page.eval(() => document.querySelector('.finding').textContent);

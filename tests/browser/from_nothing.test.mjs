@@ -10,6 +10,7 @@ import { violations } from './room/axe.mjs';
 import { addsItem, addsVote, entersMode, opensNewVote, saves, unfolds } from './room/editor.mjs';
 import { Desk, Phone, Stage } from './room/people.mjs';
 import { few, sampled } from './room/sampling.mjs';
+import { onlyInChromium } from './room/skipped_checks.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
 const halls = {
@@ -167,7 +168,7 @@ inEachEngine(
       await desk.click('[data-answers="w1"]');
       await desk.picks('[data-field="tie_break"]', 'order');
       await saves(desk);
-      if (place.engine === 'chromium') assert.deepEqual(await violations(desk.page), []);
+      if (onlyInChromium(place, 'accessibility')) assert.deepEqual(await violations(desk.page), []);
       await entersMode(desk, 'present');
       await desk.opens(id);
       await stage.showsTurnout(0, 1);

@@ -12,6 +12,7 @@ import { settle, violations } from './room/axe.mjs';
 import { byKeys, optionsOn } from './room/day.mjs';
 import { Desk, Phone, Stage } from './room/people.mjs';
 import { few, sampled } from './room/sampling.mjs';
+import { onlyInChromium } from './room/skipped_checks.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
 const agenda = {
@@ -91,7 +92,7 @@ inEachEngine(
   'a room that writes ideas',
   (place) => {
     async function isClean({ page }, lang = 'ar') {
-      if (place.engine !== 'chromium') return; // axe runs there
+      if (!onlyInChromium(place, 'accessibility')) return;
       await settle(page);
       assert.deepEqual(await violations(page), [], lang);
     }

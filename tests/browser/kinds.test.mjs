@@ -13,6 +13,7 @@ import { kinds, kindsAgenda } from './room/kinds.mjs';
 import { Phone } from './room/people.mjs';
 import { recount } from './room/recount.mjs';
 import { few, isFull, sampled } from './room/sampling.mjs';
+import { errorsOf, onlyInChromium } from './room/skipped_checks.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
 const folder = join(top, 'build/screenshots');
@@ -117,7 +118,7 @@ for (const [lang, where] of [
             return rows.length > 0 && [...rows].some((row) => row.textContent.trim().length > 3);
           });
         }
-        assert.deepEqual(phone.page.errors ?? [], [], 'no script error on the way');
+        assert.deepEqual(errorsOf(phone.page), [], 'no script error on the way');
         const { items } = await running.results();
         for (const { id, rounds } of items)
           assert.deepEqual([rounds[0].result.turnout.counted, rounds[0].result.turnout.invalid], [1, 0], id);
@@ -298,7 +299,7 @@ inEachEngine(
         }
         if (isFull) await phone.page.screenshot(join(folder, `${place.engine}-phone-${what.replace(', ', '-')}.png`));
         await phone.page.viewport(390, 2400); // axe takes what has scrolled under a bar for a small target
-        if (place.engine === 'chromium')
+        if (onlyInChromium(place, 'accessibility'))
           problems.push(...(await violations(phone.page)).map((line) => `${what}: ${line}`));
       };
       for (const { method, ballot } of sampled(kinds, distinctKinds)) {

@@ -99,7 +99,7 @@ inEachEngine(
       );
     });
   },
-  few('chromium', 'webkit'),
+  few('chromium'),
 );
 
 inEachEngine(

@@ -8,6 +8,7 @@ import { agendaWith } from './phone/forms.mjs';
 import { Phone } from './room/phone.mjs';
 import { recount } from './room/recount.mjs';
 import { sampled } from './room/sampling.mjs';
+import { errorsOf } from './room/skipped_checks.mjs';
 import { facilitator, inEachEngine, server } from './room/suite.mjs';
 import { randomOf } from './whole_workshop/scenario.mjs';
 
@@ -29,8 +30,6 @@ async function phoneAt(place, t, name, change = {}) {
 
 const isShown = (phone, selector) =>
   phone.page.eval((wanted) => [...document.querySelectorAll(wanted)].some((each) => each.checkVisibility()), selector);
-/** Types into the field that has the focus. */
-const insertText = (phone, text) => phone.page.eval((typed) => document.execCommand('insertText', false, typed), text);
 
 async function fill(phone, selector, text) {
   await until(`${selector} is shown`, () => isShown(phone, selector));
@@ -39,7 +38,7 @@ async function fill(phone, selector, text) {
     field.focus();
     field.select();
   }, selector);
-  await insertText(phone, text);
+  await phone.page.typeAtCursor(text);
 }
 
 const fields = (phone) =>
@@ -68,12 +67,9 @@ inEachEngine('entered text', (place) => {
           const count = await phone.page.eval(() => document.querySelectorAll('[data-word]:enabled').length),
             at = Math.floor(random.number(`field ${steps.length}`) * count),
             word = `فكرة${steps.length}x`;
-          await phone.page.eval((index) => {
-            const field = document.querySelectorAll('[data-word]:enabled')[index];
-            field.focus();
-            field.setSelectionRange(field.value.length, field.value.length);
-          }, at);
-          await insertText(phone, word);
+          await phone.page.eval((index) => document.querySelectorAll('[data-word]:enabled')[index].focus(), at);
+          await phone.page.press('End');
+          await phone.page.typeAtCursor(word);
           entered.push(word);
         },
         async send() {
@@ -136,7 +132,7 @@ inEachEngine('entered text', (place) => {
         const shown = (await fields(phone)).join();
         for (const word of entered) assert.ok(shown.includes(word), `${word} is lost after ${steps}`);
       }
-      assert.deepEqual(phone.page.errors ?? [], []); // the driver of WebKit reports none
+      assert.deepEqual(errorsOf(phone.page), []);
     });
 
   test('that is too long stays whole until it is shortened', async (t) => {
@@ -210,7 +206,7 @@ inEachEngine('entered text', (place) => {
     await phone.marks({ choice: 'lab' });
     await phone.send();
     assert.equal(await hint(phone), 'Enter your name first.');
-    await insertText(phone, 'Sample voter'); // the field has the focus
+    await phone.page.typeAtCursor('Sample voter'); // the field has the focus
     await phone.page.reload();
     await phone.isKnown();
     await phone.send();

@@ -14,6 +14,7 @@ import { kinds, kindsAgenda, optionIds } from './room/kinds.mjs';
 import { Stage } from './room/people.mjs';
 import { chartRows, face, outside, press } from './room/pictures.mjs';
 import { few, isFull, rotated } from './room/sampling.mjs';
+import { onlyInChromium } from './room/skipped_checks.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
 const folder = join(top, 'build/screenshots');
@@ -79,7 +80,7 @@ inEachEngine(
           await stage.setsLanguage(lang);
           await looksAt(stage, method, lang, results.get(method), method === 'words' ? undefined : optionIds);
           if (isFull) await stage.page.screenshot(join(folder, `${place.engine}-picture-${method}-${lang}.png`));
-          if (place.engine === 'chromium')
+          if (onlyInChromium(place, 'accessibility'))
             found.push(...(await violations(stage.page)).map((line) => `${method} ${lang}: ${line}`));
         }
         await press(stage, 'ي', 'KeyD');
@@ -92,7 +93,7 @@ inEachEngine(
           () => document.querySelector('.explained [data-part="how"] dd')?.textContent.trim().length > 10,
         );
         assert.deepEqual(await outside(stage), [], `${method}: the explanation is on the wall`);
-        if (place.engine === 'chromium')
+        if (onlyInChromium(place, 'accessibility'))
           found.push(...(await violations(stage.page)).map((line) => `${method} explained: ${line}`));
         await press(stage, 'Escape');
         await face(stage, 'picture');

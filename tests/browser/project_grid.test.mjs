@@ -9,6 +9,7 @@ import { settle, violationsWherePossible } from './room/axe.mjs';
 import { textsOf } from './room/day.mjs';
 import { Desk } from './room/people.mjs';
 import { few } from './room/sampling.mjs';
+import { errorsOf } from './room/skipped_checks.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
 const agenda = {
@@ -178,7 +179,7 @@ inEachEngine(
 
       await desk.presses('privacy');
       await desk.sees('no project is on this screen', () => !document.body.innerText.includes('A studio'));
-      assert.deepEqual(desk.page.errors ?? [], []);
+      assert.deepEqual(errorsOf(desk.page), []);
     });
 
     test('keeps the typed text when the group writes meanwhile or the text is too long', async (t) => {

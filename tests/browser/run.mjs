@@ -7,7 +7,7 @@
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { closeSync, existsSync, mkdirSync, openSync, readFileSync, readdirSync } from 'node:fs';
+import { appendFileSync, closeSync, existsSync, mkdirSync, openSync, readFileSync, readdirSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { basename, join } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -73,6 +73,10 @@ async function runFile(file) {
   let problem = code === 0 ? problemIn(output) : `exit ${code ?? signal}`;
   if (child.killed) problem = 'time limit';
   console.log(problem ? `FAILED ${name} (${problem})\n${output}` : `passed ${name}`);
+  for (const [, check] of output.matchAll(/^check skipped: (.*)$/gm)) {
+    console.log(`  without ${check}`);
+    if (process.env.SAWT_SKIP_LOG) appendFileSync(process.env.SAWT_SKIP_LOG, `${name}: expected, ${check}\n`);
+  }
   return { name, seconds, problem };
 }
 

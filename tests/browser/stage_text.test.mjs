@@ -9,6 +9,7 @@ import { ideasVote, isShown, seesElement } from './room/audience.mjs';
 import { settle, violationsWherePossible } from './room/axe.mjs';
 import { Stage } from './room/people.mjs';
 import { outside } from './room/pictures.mjs';
+import { onlyInChromium } from './room/skipped_checks.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 import { whenDrawn } from './whole_workshop/page_probes.mjs';
 
@@ -104,7 +105,7 @@ inEachEngine('text on the projector', (place) => {
       stages.map(({ page }) => page.eval(() => !!window.has_moved)),
     );
     assert.ok(moved);
-    if (place.engine === 'chromium') assert.ok(!moved_when_reduced); // only its driver can ask for reduced motion
+    if (onlyInChromium(place, 'reduced motion')) assert.ok(!moved_when_reduced);
     const fresh = await open(true);
     await stages[0].page.viewport(1280, 720);
     await fresh.page.viewport(1280, 720);

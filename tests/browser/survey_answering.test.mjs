@@ -8,6 +8,7 @@ import { launchWithProfile } from './engines/chromium.mjs';
 import { isShown, seesElement } from './room/audience.mjs';
 import { violationsWherePossible } from './room/axe.mjs';
 import { Phone, Stage } from './room/people.mjs';
+import { onlyInChromium } from './room/skipped_checks.mjs';
 import { atEnd, inEachEngine } from './room/suite.mjs';
 import { survey, surveyAgenda } from './room/survey.mjs';
 
@@ -29,7 +30,7 @@ const states = ({ page }) =>
 
 /** In Chromium the whole browser restarts. The other engines' drivers keep no storage on disk, so there only the page does. */
 async function restartable(t, place) {
-  if (place.engine !== 'chromium') {
+  if (!onlyInChromium(place, 'restarting the browser')) {
     const context = await place.context(t);
     return { start: () => context, stop: (phone) => phone.page.open('about:blank') };
   }

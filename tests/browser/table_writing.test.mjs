@@ -8,6 +8,7 @@ import { until } from '../support/until.mjs';
 import { settle, violations } from './room/axe.mjs';
 import { Link } from './room/link.mjs';
 import { Phone } from './room/people.mjs';
+import { onlyInChromium } from './room/skipped_checks.mjs';
 import { atEnd, facilitator, inEachEngine, server } from './room/suite.mjs';
 
 const agenda = {
@@ -66,7 +67,7 @@ inEachEngine('a table that writes', (place) => {
     const two = await writer(t, place, running);
     await asks(two, 'lead');
     await settle(two.page);
-    if (place.engine === 'chromium') assert.deepEqual(await violations(two.page), []);
+    if (onlyInChromium(place, 'accessibility')) assert.deepEqual(await violations(two.page), []);
     await one.presses('next');
     await asks(one, 'lead');
 

@@ -125,7 +125,7 @@ inEachEngine(
           for (const line of lines) assert.doesNotMatch(line, /differs_|undefined|\[object|\{"say"/);
         }
     }),
-  few('chromium', 'firefox', 'webkit'),
+  few('chromium'),
 );
 
 inEachEngine(

@@ -26,6 +26,8 @@ import { Workshop } from './whole_workshop/workshop.mjs';
 
 /** The strategy day, two shorter days that add every other value of each setting but the template, and a survey. */
 const DEFAULT_SEEDS = [0, 1, 2, 25];
+/** Animations are costly to draw, so most workshops ask for reduced motion. */
+const hasMotion = (seed) => seed % 12 === 1;
 const range = (from, count) => Array.from({ length: count }, (_, at) => from + at);
 
 function seeds() {
@@ -36,7 +38,7 @@ function seeds() {
       return range(first, last - first + 1);
     });
   if (isFull) return [...range(0, CYCLE), ...range(FIRST_LOCAL_SEED, LOCAL_LANGUAGES.length)];
-  if (!process.env.SAWT_SEED) return [FIRST_LOCAL_SEED, ...DEFAULT_SEEDS];
+  if (!process.env.SAWT_SEED) return DEFAULT_SEEDS;
   const count = DEFAULT_SEEDS.length;
   return range(Number(process.env.SAWT_SEED) * count, count).map((seed) => seed % CYCLE);
 }
@@ -84,9 +86,10 @@ inEachEngine(
           const network = wifi ? ['--wifi-name', 'Chamber-Hall-5G', '--wifi-password', 'sample-2031-pass'] : [];
           workshop.running = await server(t, null, ['--public-url', `http://${address}`, ...network]);
           try {
-            const organiser = await place.context(t, { still: true });
+            const still = !hasMotion(seed),
+              organiser = await place.context(t, { still });
             await prepare(workshop, organiser);
-            await runDay(workshop, (look) => place.context(t, { still: true, ...look }));
+            await runDay(workshop, (look) => place.context(t, { still, ...look }));
             await followUp(workshop, organiser);
           } catch (error) {
             workshop.faults.add('progress', error.stack);

@@ -7,6 +7,7 @@ import { test } from 'node:test';
 import { agenda, optionIds } from './room/agenda.mjs';
 import { Desk, Phone, Records, Stage } from './room/people.mjs';
 import { readCsv, recount } from './room/recount.mjs';
+import { onlyInChromium } from './room/skipped_checks.mjs';
 import { inEachEngine, server, voters } from './room/suite.mjs';
 
 const titles = Object.fromEntries(agenda().items.map((item) => [item.id, item.title.ar]));
@@ -115,7 +116,7 @@ inEachEngine('a whole workshop', (place) => {
     const records = await Records.open(await place.context(t, { still: false }), running);
     await records.seesRounds(3);
     assert.equal(await records.checks(), 'right', "the organisers' page counts the log and finds what the wall showed");
-    if (place.engine === 'chromium') {
+    if (onlyInChromium(place, 'downloads')) {
       for (const form of ['jsonl', 'csv'])
         assert.equal(await records.downloads(form), await running.log(form), `the page hands out log.${form} as it is`);
       assert.match(await records.downloads('blt'), /^4 1\n\d \d 0\n/, 'and the ballots of the single-choice vote');

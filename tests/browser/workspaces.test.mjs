@@ -12,6 +12,7 @@ import { settle, violationsWherePossible } from './room/axe.mjs';
 import { Desk, Stage } from './room/people.mjs';
 import { savesDialog } from './room/presenting.mjs';
 import { savesRow } from './room/projects.mjs';
+import { onlyInChromium } from './room/skipped_checks.mjs';
 import { arrivesInConsole, openStartPage, pressesOnRow } from './room/start_page.mjs';
 import { inEachEngine, server } from './room/suite.mjs';
 
@@ -109,7 +110,7 @@ inEachEngine('a programme office', (place) => {
     assert.deepEqual(await textsOf(director, '[data-act="project-progress"]'), []);
     assert.deepEqual(await textsOf(director, '[data-progress="in-progress"]'), ['In progress'], 'as money was spent');
     await assertAccessible(director);
-    if (place.engine === 'chromium') await assertDownloadsProjects(director); // only its driver receives downloads
+    if (onlyInChromium(place, 'downloads')) await assertDownloadsProjects(director);
 
     await manager.page.viewport(1366, 768);
     await manager.click('[data-act="view-workshops"]');

@@ -8,6 +8,7 @@ import { violations, settle } from './room/axe.mjs';
 import { Link } from './room/link.mjs';
 import { Phone } from './room/people.mjs';
 import { sampled } from './room/sampling.mjs';
+import { onlyInChromium } from './room/skipped_checks.mjs';
 import { atEnd, facilitator, inEachEngine, server } from './room/suite.mjs';
 
 const title = {
@@ -66,7 +67,7 @@ async function ideasIn(running) {
 
 inEachEngine('somebody with an idea', (place) => {
   const accessible = async (phone, where) => {
-    if (place.engine === 'chromium') assert.deepEqual(await violations(phone.page), [], where);
+    if (onlyInChromium(place, 'accessibility')) assert.deepEqual(await violations(phone.page), [], where);
   };
   for (const lang of place.engine === 'chromium' ? sampled(['ar', 'en', 'fr', 'es'], ['ar', 'fr']) : ['ar'])
     test(`writes and is never asked for a vote (${lang})`, async (t) => {

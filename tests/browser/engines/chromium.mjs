@@ -11,6 +11,7 @@ const { chromium } = need('playwright-core');
 const headlessShell = '/usr/lib/chromium/chromium-headless-shell';
 
 class Page {
+  engine = 'chromium';
   constructor(page) {
     this.raw = page;
     this.requests = [];
@@ -25,6 +26,7 @@ class Page {
   click = (selector) => this.raw.click(selector, { timeout: 20_000 });
   clickAt = (x, y) => this.raw.mouse.click(x, y);
   press = (key) => this.raw.keyboard.press(key);
+  typeAtCursor = (text) => this.raw.keyboard.type(text);
   screenshot = (path, options = {}) => this.raw.screenshot({ path, animations: 'disabled', ...options });
   close = () => this.raw.close();
 

@@ -30,6 +30,7 @@ async function clickable(selector) {
 }
 
 class Page {
+  engine = 'firefox';
   constructor(page) {
     this.raw = page;
     this.requests = [];
@@ -42,6 +43,7 @@ class Page {
   reload = () => this.raw.reload({ waitUntil: 'load' });
   eval = (fn, ...args) => this.raw.evaluate(fn, ...args);
   clickAt = (x, y) => this.raw.mouse.click(x, y);
+  typeAtCursor = (text) => this.raw.keyboard.type(text);
   screenshot = (path) => this.raw.screenshot({ path });
   close = () => this.raw.close();
 

@@ -57,6 +57,7 @@ export function startGroup(command, args, options) {
 }
 
 class Page {
+  engine = 'webkit';
   requests = null; // this driver does not tell; the witness proxy does
   errors = null;
   constructor(session, handle) {
@@ -112,6 +113,11 @@ class Page {
     await this.#command('POST', `/element/${await this.#element(selector)}/value`, {
       text: text.replaceAll('\n', keyCodes.Enter),
     });
+  }
+
+  async typeAtCursor(text) {
+    const actions = [...text].flatMap((value) => ['keyDown', 'keyUp'].map((type) => ({ type, value })));
+    await this.#command('POST', '/actions', { actions: [{ type: 'key', id: 'keyboard', actions }] });
   }
 
   async upload(selector, paths) {

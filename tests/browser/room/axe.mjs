@@ -2,6 +2,7 @@
 
 import { until } from '../../support/until.mjs';
 import { axeSource } from '../engines/index.mjs';
+import { onlyInChromium } from './skipped_checks.mjs';
 
 /** What has begun to move comes to rest, and the font is there. */
 export const settle = (page) =>
@@ -49,5 +50,5 @@ export async function violations(page, rules = everything) {
   }, rules);
 }
 
-/** For a test that runs in every engine: only Chromium's driver can load axe. */
-export const violationsWherePossible = async (page) => (page.run ? violations(page) : []);
+/** For a test that runs in every engine: only Chromium's driver can load axe, and the others report a skip. */
+export const violationsWherePossible = async (page) => (onlyInChromium(page, 'accessibility') ? violations(page) : []);

@@ -1,14 +1,15 @@
 // The days after: the plan is updated, the workshop moves to a restored backup or through its file, and everything is verified, exported and translated.
 
-import { renameSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { paragraphsOf, slidesOf, unzipped } from '../../plan/word_file.mjs';
-import { lanName } from '../../support/packages.mjs';
+import { lanName, top } from '../../support/packages.mjs';
 import { commandOutput, runCommand } from '../../support/program.mjs';
 import { entersMode } from '../room/editor.mjs';
 import { Records } from '../room/people.mjs';
 import { backToConsole, savesRow } from '../room/projects.mjs';
+import { reportSkip } from '../room/skipped_checks.mjs';
 import { bytes } from '../room/taken_home.mjs';
 import { keepsSettings } from './settings.mjs';
 import { checkStrategy } from './strategy_model.mjs';
@@ -140,7 +141,9 @@ async function verifyInBrowser(workshop, context, log, key) {
     'the verification page is done',
     () => document.body.dataset.view === 'done' && document.querySelector('.finding').dataset.verdict,
   );
-  faults.compare('verification', 'verification page', finding, 'sound');
+  if (finding === 'unproven' && !existsSync(join(top, 'build/wasm/record.wasm')))
+    reportSkip('signatures on the verification page', 'the WebAssembly library is not built');
+  else faults.compare('verification', 'verification page', finding, 'sound');
   faults.compare('verification', 'verification page: rounds', await page.eval(readRounds), expected);
   await screens.lookAt('verification page', page, 'verified');
   return page;
