@@ -1,20 +1,24 @@
-// The room fuzzer sends every command that the state machine knows.
+// Replays the room fuzzer's corpus, which must pass and write every type of entry to the log.
+//
+//   node tests/fuzz/commands.test.mjs ROOM_CORPUS_PROGRAM CORPUS_FOLDER
 
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
 import { test } from 'node:test';
 
 import { commands, entryTypes } from '../docs/interfaces.mjs';
 
-const PARTICIPANT_ENTRIES = ['workshop', 'join', 'ballot', 'sealed', 'opened'];
+const [program, folder] = process.argv.slice(2);
 
-test('the lists from which the room fuzzer draws have every command', () => {
-  const source = readFileSync(new URL('room_fuzz.cpp', import.meta.url), 'utf8'),
-    lists = source.match(/std::array (deeds|commands)\{[^}]*\}/g) ?? [],
-    all = [...commands(), ...entryTypes()].filter((name) => !PARTICIPANT_ENTRIES.includes(name));
+test('the corpus of the room fuzzer passes, and reaches every command and type of entry', () => {
+  const { status, stdout, stderr } = spawnSync(program, [folder], { encoding: 'utf8', maxBuffer: 2 ** 26 });
+  assert.equal(status, 0, stderr?.slice(-4000));
+  const logged = [...stdout.matchAll(/^logged: (\w+)$/gm)].map(([, type]) => type),
+    all = [...commands(), ...entryTypes()];
   assert.ok(all.includes('open') && all.includes('upvote'), 'the commands were found');
   assert.deepEqual(
-    all.filter((name) => !lists.join().includes(`"${name}"`)),
+    all.filter((name) => !logged.includes(name)),
     [],
+    'add these to room_fuzz.cpp, then renew the corpus with `./dev fuzz 600 rooms`',
   );
 });

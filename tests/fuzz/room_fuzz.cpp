@@ -99,6 +99,13 @@ json some_vote(dice& chance, const std::string& id) {
     return vote;
 }
 
+// Prints each type of log entry once, so that commands.test.mjs can see which ones the corpus reaches.
+void print_new_type(const std::string& line) {
+    static std::set<std::string> seen;
+    const std::string type = json::parse(line).at("type");
+    if (seen.insert(type).second) std::cout << "logged: " << type << "\n";
+}
+
 // What is no UTF-8 ends a socket before any room hears of it.
 std::string text_of(const json& said) { return said.dump(-1, ' ', false, json::error_handler_t::replace); }
 
@@ -358,6 +365,7 @@ private:
                  .has_value(),
             "a log that cannot be read");
         for (const log::stored_entry& one : lines) again.apply(std::get<entry>(read_entry(one.line)), one.leaf);
+        for (const log::stored_entry& one : lines) print_new_type(one.line);
         const json live = json::parse(hall_.results(true));
         const json anew = json::parse(
             core::results_view({again, disclosure::audience::organiser}, disclosure::counting_at_once(again)));
