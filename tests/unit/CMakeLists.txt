@@ -47,6 +47,7 @@ add_executable(unit_tests
   first_entries_test.cpp
   kept_ballots_test.cpp
   languages_test.cpp
+  locales_test.cpp
   known_readings_test.cpp
   secrecy_test.cpp
   text_input_test.cpp
