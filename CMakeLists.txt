@@ -28,7 +28,17 @@ set(SAWT_SANITIZE "" CACHE STRING "Sanitizers for our code, as for -fsanitize=")
 find_program(CCACHE ccache)
 if(CCACHE AND PROJECT_IS_TOP_LEVEL AND NOT DEFINED CMAKE_CXX_COMPILER_LAUNCHER)
   # Depend mode spares a cache miss the extra preprocessor run. The sloppiness is what precompiled headers require.
-  set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_DEPEND=1 CCACHE_SLOPPINESS=pch_defines,time_macros ${CCACHE})
+  # With relative paths, checkouts in different folders share the cache.
+  set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_DEPEND=1 CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_NOHASHDIR=1
+    CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime ${CCACHE})
+endif()
+
+# GCC compiles a tenth faster if it collects no garbage below 1 GB. That needs memory for each of Ninja's jobs.
+cmake_host_system_information(RESULT cores QUERY NUMBER_OF_LOGICAL_CORES)
+cmake_host_system_information(RESULT memory_mb QUERY TOTAL_PHYSICAL_MEMORY)
+math(EXPR memory_per_job_mb "${memory_mb} / (${cores} + 2)")
+if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND memory_per_job_mb GREATER 1800)
+  add_compile_options(--param=ggc-min-heapsize=1048576)
 endif()
 
 # Warnings and sanitizers for our own targets.
@@ -52,8 +62,8 @@ if(SAWT_SANITIZE)
   add_link_options(-fsanitize=${SAWT_SANITIZE})
   if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
     add_compile_options(-Wno-maybe-uninitialized)  # the checks that sanitizers weave in mislead gcc's flow analysis
-    # The same checks as calls instead of inline code, and less garbage collection in the compiler: 30% less time to compile.
-    add_compile_options(--param=asan-instrumentation-with-call-threshold=0 --param=ggc-min-heapsize=1048576)
+    # The same checks as calls instead of inline code compile faster.
+    add_compile_options(--param=asan-instrumentation-with-call-threshold=0)
     # As a shared library beside the address sanitizer, UBSan ignores log_path, which tests/run_test.sh relies on.
     add_link_options(-static-libasan -static-libubsan)
   endif()

@@ -47,7 +47,9 @@ function batchesOf(build) {
     .filter(({ file }) => /(\.cpp|\/unity_\w+\.cxx)$/.test(file))
     .map(({ file, command }) => ({
       flags: flagsOf(command),
-      sources: file.endsWith('.cxx') ? [...read(file).matchAll(/^#include "(.*)"/gm)].map(([, path]) => path) : [file],
+      sources: file.endsWith('.cxx')
+        ? [...read(file).matchAll(/^#include "(.*)"/gm)].map(([, path]) => resolve(top, path))
+        : [file],
       checked: [],
     }));
 }

@@ -68,6 +68,9 @@ add_executable(unit_tests
   # What is taken in.
   ballot_limits_test.cpp
 )
+# Only this file gets the absolute path, so that checkouts share the others in ccache.
+set_source_files_properties(text_input_test.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON
+  COMPILE_DEFINITIONS SAWT_TEXT_INPUT="${PROJECT_SOURCE_DIR}/tests/vectors/text_input.json")
 target_include_directories(unit_tests PRIVATE ${SAWT_WORDS})
 target_link_libraries(unit_tests PRIVATE sawt::sawt sawt_catch sawt_options)
 sawt_precompile(unit_tests REUSE_FROM sawt_test_headers)

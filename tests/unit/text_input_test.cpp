@@ -5,13 +5,12 @@
 
 #include <nlohmann/json.hpp>
 
-#include <filesystem>
 #include <fstream>
 
 namespace {
 
 nlohmann::json text_vectors(const char* kind) {
-    std::ifstream file(std::filesystem::path(__FILE__).parent_path() / "../vectors/text_input.json");
+    std::ifstream file(SAWT_TEXT_INPUT);
     return nlohmann::json::parse(file).at(kind);
 }
 
