@@ -7,6 +7,15 @@ if(CMAKE_BUILD_TYPE STREQUAL Debug)
   endif()
 endif()
 
+# `./dev test` runs the tests labelled `basic`. They need only the target basic_programs and Node.js. `.ci/run` runs all others
+# with sanitizers, and repeats these few there.
+set(basic_tests unit documents privacy releases lifecycle images transfer formats_commands kill_program kill_secret_close backup
+  "plan_.*" "plain_(forms|audience|survey)" "workspaces_.*" "docs_.*" edited_agenda wifi_password strangers input_files desktop
+  connection_check built_in_pages following language_fallback scale_labels)
+set(need_other_tools plan_schemas docs_catalogues)
+set(repeated_with_sanitizers unit documents privacy releases transfer kill_program plain_forms workspaces_access input_files)
+list(JOIN basic_tests | basic_pattern)
+
 # Every test runs through run_test.sh, which fails it on a sanitizer report or an unexpected skip, and fills in the
 # placeholders {seed} and {SHORT/FULL}. Overriding the command means that no test can be added without it.
 function(add_test)
@@ -22,8 +31,18 @@ function(add_test)
     COMMAND ${PROJECT_SOURCE_DIR}/tests/run_test.sh ${test_NAME} ${program} ${test_COMMAND})
   set_tests_properties(${test_NAME} PROPERTIES SKIP_RETURN_CODE 77)
 
+  set(labels "")
+  if(test_NAME MATCHES "^(${basic_pattern})$" AND NOT test_NAME IN_LIST need_other_tools)
+    list(APPEND labels basic)
+  endif()
+  if(NOT labels OR test_NAME IN_LIST repeated_with_sanitizers)
+    list(APPEND labels sanitized)
+  endif()
+  set_tests_properties(${test_NAME} PROPERTIES LABELS "${labels}")
+
   # CTest starts the costliest first, and has no timings of its own in a clean checkout.
-  set(longest_last counting_recount counting_property forgeries cli room sim log faults_of_a_room nodes_hall kill_program headers unit core faults_each_call net nodes_faults)
+  set(longest_last documents privacy room sim_recount faults_each_call install nodes_hall log online_tunnel faults_of_a_room transfer
+    faults_bounded_work images net lifecycle nodes_faults counting_recount headers)
   list(FIND longest_last ${test_NAME} rank)
   math(EXPR cost "${rank} + 2")
   set_tests_properties(${test_NAME} PROPERTIES COST ${cost})
@@ -39,12 +58,15 @@ target_compile_options(sawt_catch PRIVATE -fno-sanitize=all)
 # The headers of nearly every test, parsed once.
 add_library(sawt_test_headers OBJECT headers.cpp)
 target_link_libraries(sawt_test_headers PRIVATE sawt::sawt sawt_catch sawt_options)
-sawt_precompile(sawt_test_headers PRIVATE ${CMAKE_CURRENT_SOURCE_DIR}/catch.hpp <nlohmann/json.hpp> <boost/multiprecision/cpp_int.hpp>)
+sawt_precompile(sawt_test_headers PRIVATE <tests/catch.hpp> <nlohmann/json.hpp> <boost/multiprecision/cpp_int.hpp>)
 
 foreach(folder unit counting install core formats downloads log fuzz kill faults room sim nodes net hall cli lifecycle images transfer workspaces online releases plain plan documents privacy docs vectors load)
   add_subdirectory(${folder})
   set_property(DIRECTORY ${folder} PROPERTY LABELS ${folder})  # the areas of `./dev test quick`
 endforeach()
+
+add_custom_target(basic_programs)
+add_dependencies(basic_programs sawt unit_tests fault_shim)
 
 if(CMAKE_BUILD_TYPE STREQUAL Debug)
   add_subdirectory(bench EXCLUDE_FROM_ALL)  # no test runs them, and their figures need an optimised build

@@ -2,7 +2,7 @@
 # ./dev test: the checks, their order and the summary.
 
 gate_dir=build/gate # logs and timings of the last run
-test_preset=${SAWT_TEST_PRESET:-test} # the build for the tiers suites, workshops, pages and lint
+test_preset=${SAWT_TEST_PRESET:-test} # the build for the tiers basic, suites, workshops, pages and lint
 workshops_file=tests/browser/whole_workshop.test.mjs
 
 # --- the checks ---------------------------------------------------------------------------------------------------
@@ -50,8 +50,9 @@ lint() {
 }
 
 script_tests() {
-    local failed_checks=()
-    check "page modules" node_tests "page modules" web/test/unit/*.test.js
+    local failed_checks=() files
+    mapfile -t files < <(find web/test/unit -maxdepth 1 -name '*.test.js' -not -name check_library.test.js) # CTest runs that one
+    check "page modules" node_tests "page modules" "${files[@]}"
     check "rules of counting" node_tests "rules of counting" tests/counting/recount/{rules,vocabulary}.test.mjs
     check "test tools" node_tests "test tools" tests/lint/*.test.mjs
     report_checks
@@ -76,15 +77,22 @@ install_build_tools() {
     fi
 }
 
-# install_test_tools [TIER ...]: what the suites need, and what those tiers add.
+# are_light TIER...: whether all of them do without PostgreSQL, proxies, other browsers and the WebAssembly library.
+are_light() { [[ "$* " =~ ^((scripts|basic|lint)\ )+$ ]]; }
+
+# install_test_tools TIER...: what those tiers need.
 install_test_tools() {
-    local packages=("${test_packages[@]}")
+    local packages=()
+    [[ " $* " != *" basic "* ]] || packages+=("${basic_packages[@]}")
     [[ ! " $* " =~ \ (pages|browser|everywhere)\  ]] || packages+=("${browser_packages[@]}")
     [[ " $* " != *" lint "* ]] || packages+=("${lint_packages[@]}" "$(tidy_package)")
+    are_light "$@" || packages+=("${test_packages[@]}")
     ! wants_library || packages+=("${library_packages[@]}")
     install_missing "${packages[@]}"
-    ! is_debian || unpack build/balancers nginx haproxy
-    ! is_debian || unpack build/public_host openssh-server caddy pebble
+    if is_debian && ! are_light "$@"; then
+        unpack build/balancers nginx haproxy
+        unpack build/public_host openssh-server caddy pebble
+    fi
 }
 
 # --- phases -------------------------------------------------------------------------------------------------------
@@ -102,19 +110,19 @@ phase() {
 
 not_run() { printf '%s\tnot run\t0 0 0\n' "$1" >>$gate_dir/phases; }
 
-# start_phase NICENESS NAME FUNCTION [ARG ...]: in the background, until finish_phase. One at a time.
+# start_phase NICENESS NAME FUNCTION [ARG ...]: in the background, until finish_phase NAME.
 start_phase() {
-    local launcher=(env --default-signal=INT nice -n "$1") # a background job would ignore Ctrl-C
-    say "(in the background: $2; its output is in $gate_dir/background.log)"
-    phase "${@:2}" >$gate_dir/background.log 2>&1 &
-    background=$!
+    local launcher=(env --default-signal=INT nice -n "$1") log=$gate_dir/${2// /-}.log # a background job would ignore Ctrl-C
+    say "(in the background: $2; its output is in $log)"
+    phase "${@:2}" >"$log" 2>&1 &
+    background[$2]=$!
 }
 
 finish_phase() {
     local status=0
-    wait "$background" || status=$?
-    background=''
-    cat $gate_dir/background.log
+    wait "${background[$1]}" || status=$?
+    unset 'background[$1]'
+    cat "$gate_dir/${1// /-}.log"
     return $status
 }
 
@@ -130,56 +138,74 @@ summary() {
         cat "$SAWT_SKIP_LOG"
     fi
     title "Summary (phases overlap)"
-    awk -F '\t' '{ split($3, t, " "); printf "%-18s %-8s %5.0f s, %5.0f s of CPU\n", $1, $2, t[1], t[2] + t[3] }' $gate_dir/phases
+    awk -F '\t' '{ split($3, t, " "); printf "%-20s %-8s %5.0f s, %5.0f s of CPU\n", $1, $2, t[1], t[2] + t[3] }' $gate_dir/phases
     printf '%s in %d min %d s\n' "$1" $((SECONDS / 60)) $((SECONDS % 60))
 }
 
 preset_of() {
     case $1 in
     unit) say release ;;
-    suites | workshops | pages) say "$test_preset" ;;
-    asan) say "${asan_preset:-asan}" ;;
+    basic | suites | workshops | pages) say "$test_preset" ;;
+    asan | sanitized) say "${asan_preset:-asan}" ;;
     tsan) say tsan ;;
     browser | everywhere) say "${browser_preset:-asan}" ;;
     esac
 }
 
-# prepare PRESET TIER...: installs what is missing while the first targets compile. Fails if no tier can run.
+# targets_of TIER: a tier builds only what it runs.
+targets_of() {
+    case $1 in
+    basic) say basic_programs ;;
+    workshops | pages | browser | everywhere) say sawt fault_shim ;;
+    *) say all ;;
+    esac
+}
+
+# build_for TIER: `built` remembers whether it succeeded.
+build_for() {
+    local preset targets
+    preset=$(preset_of "$1")
+    read -ra targets < <(targets_of "$1")
+    local key="$preset ${targets[*]}"
+    if [ -z "${built[$key]:-}" ]; then
+        built[$key]=yes
+        phase "build $preset" compile "$preset" "${targets[@]}" || built[$key]=no
+    fi
+    [ "${built[$key]}" = yes ]
+}
+
+# prepare TIER...: installs what is missing, and builds the WebAssembly library, which the pages contain. Fails if no tier can run.
 prepare() {
-    local preset=$1 status=0
     phase "build tools" install_build_tools || return 1
-    start_phase 0 "test tools" install_test_tools "${@:2}"
-    [ -z "$preset" ] || phase "build $preset (1)" compile "$preset" sawt_record unit_tests || status=1
-    finish_phase || status=1
-    [ $status -eq 0 ] || return 1
-    ! wants_library || phase "WebAssembly" library
-}
-
-# build_once PRESET: `built` remembers whether it succeeded.
-build_once() {
-    if [ -z "${built[$1]:-}" ]; then
-        built[$1]=yes
-        phase "build $1" compile "$1" || built[$1]=no
+    start_phase 0 "test tools" install_test_tools "$@"
+    # A build that fails is reported by the tiers that need it.
+    if wants_library; then
+        [ -z "$last_preset" ] || phase "start $last_preset" compile "$last_preset" sawt_record || true # it needs no pages
+        finish_phase "test tools" && phase "WebAssembly" library || return 1
     fi
-    [ "${built[$1]}" = yes ]
-}
-
-# run_scripts PRESET: these tests keep only one core busy, so the preset, unless it is empty, is built meanwhile.
-run_scripts() {
-    if [ -z "$1" ] || [ -n "$background" ]; then
-        phase "JavaScript tests" script_tests
-        return
-    fi
-    start_phase 0 "JavaScript tests" script_tests
-    build_once "$1" || true # the tiers that need it fail
-    finish_phase
+    # These tests keep only one core busy, so they run beside the build.
+    [[ " $* " != *" scripts "* ]] || start_phase 0 "JavaScript tests" script_tests
+    [ -z "$first_build" ] || build_for "$first_build" || true
+    [ -z "${background[test tools]:-}" ] || finish_phase "test tools"
 }
 
 # clang-tidy needs the compile commands and the generated headers. At the lowest priority the linters use the time that
 # later tiers spend waiting, and do not slow them.
 start_lint() {
-    [ -z "$background" ] || return 0 # the tier was named twice
+    [ -z "${background[lint]:-}" ] || return 0 # the tier was named twice
     phase "generate" compile "$test_preset" sawt_words && start_phase 19 "lint" lint
+}
+
+# ctest_phase PRESET [LABEL]
+ctest_phase() { phase "CTest ${2:-$1}" run_ctest "$1" ${2:+--label-regex "^$2\$"} --output-log "$PWD/$gate_dir/ctest-${2:-$1}.log"; }
+
+# with_workshops SEEDS PRESET LABEL: a whole workshop spends half of its time waiting, so the suites run beside it.
+with_workshops() {
+    local status=0 name="workshop $1"
+    SAWT_WORKSHOPS=$1 SAWT_JOBS=1 start_phase 0 "$name" run_browsers "$2" "$workshops_file"
+    ctest_phase "$2" "$3" || status=1
+    finish_phase "$name" || status=1
+    return $status
 }
 
 run_tier() {
@@ -188,51 +214,80 @@ run_tier() {
         start_lint
         return
     elif [ "$tier" = scripts ]; then
-        run_scripts "$first_preset"
+        [ -z "${background[JavaScript tests]:-}" ] || finish_phase "JavaScript tests"
         return
     fi
     preset=$(preset_of "$tier")
-    if ! build_once "$preset"; then
+    if ! build_for "$tier"; then
         not_run "$tier"
         return 1
     fi
     case $tier in
+    basic) with_workshops 0 "$preset" basic ;;
+    sanitized) with_workshops 1,2,25 "$preset" sanitized ;;
     browser) phase browser run_browsers "$preset" ${full:+--full} ;;
     workshops) phase "whole workshops" run_browsers "$preset" "$workshops_file" ;;
     pages) phase "other browser tests" run_browsers "$preset" --except "$workshops_file" ;;
     everywhere) SAWT_EVERYWHERE=1 phase everywhere run_browsers "$preset" --full ;;
-    *) phase "CTest $preset" run_ctest "$preset" --output-log "$PWD/$gate_dir/ctest-$preset.log" ;;
+    *) ctest_phase "$preset" ;;
     esac
 }
 
 test_tiers() {
-    local tier first_preset='' full='' background='' launcher=() tiers=() result=passed
-    local -A built=()
+    local tier name first_build='' last_preset='' full='' launcher=() tiers=() result=passed
+    local -A built=() background=()
     for tier in "$@"; do
         case $tier in
         static) tiers+=(lint scripts) ;;
-        scripts | suites | workshops | lint | pages | unit | asan | tsan | browser | everywhere) tiers+=("$tier") ;;
-        *) fail "unknown tier $tier: use scripts, suites, workshops, lint, pages, static, unit, asan, tsan, browser or everywhere; or full, or quick AREA" ;;
+        scripts | basic | suites | workshops | lint | pages | sanitized | unit | asan | tsan | browser | everywhere) tiers+=("$tier") ;;
+        *) fail "unknown tier $tier: use scripts, basic, suites, workshops, lint, pages, static, sanitized, unit, asan, tsan, browser or everywhere; or full, or quick AREA" ;;
         esac
-        first_preset=${first_preset:-$(preset_of "$tier")}
+        [ -n "$(preset_of "$tier")" ] || continue
+        first_build=${first_build:-$tier}
+        last_preset=$(preset_of "$tier")
     done
     set -- "${tiers[@]}"
     [ "${SAWT_FULL:-}" != 1 ] || full=yes
+    ! are_light "$@" || skip_unbuilt_library
     rm -rf $gate_dir
     mkdir -p $gate_dir
     export SAWT_SKIP_LOG=$PWD/$gate_dir/skips
     # Recording a long stack trace for every allocation is slow. A test that is run by itself has the defaults.
     export ASAN_OPTIONS=malloc_context_size=4:quarantine_size_mb=32:${ASAN_OPTIONS:-}
 
-    if prepare "$first_preset" "$@"; then
+    if prepare "$@"; then
         for tier in "$@"; do run_tier "$tier" || result=FAILED; done
-        [ -z "$background" ] || finish_phase || result=FAILED
     else
         for tier in "$@"; do not_run "$tier"; done
         result=FAILED
     fi
+    for name in "${!background[@]}"; do finish_phase "$name" || result=FAILED; done
     summary $result
     [ $result = passed ]
+}
+
+test_default() {
+    local status=0
+    test_tiers scripts basic || status=$?
+    cat <<'TEXT'
+
+Longer runs add:
+  ./dev test suites   the server's C++ tests, simulations, disk faults, clusters and the WebAssembly library
+  ./dev test pages    the browser tests of each page
+  .ci/run             both of these, with sanitizers and linters; a change must pass it
+  ./dev test full     more seeds, and every browser test in Firefox and WebKit too
+TEXT
+    return $status
+}
+
+renew_documents() {
+    skip_unbuilt_library
+    build "$test_preset" sawt fault_shim
+    npm_packages all
+    title "Renewing the stored documents"
+    SAWT_RENEW_DOCUMENTS=1 SAWT_PROGRAM=$PWD/build/$test_preset/sawt node --test-reporter=spec tests/documents/stored.test.mjs
+    title "Changed since the last commit; read them with: git diff tests/documents/stored"
+    git status --short tests/documents/stored
 }
 
 # --- one area -----------------------------------------------------------------------------------------------------
@@ -298,7 +353,7 @@ test_quick() {
 
 run_tests() {
     case "$*" in
-    "") test_tiers scripts suites workshops ;;
+    "") test_default ;;
     full) SAWT_FULL=1 asan_preset=asan-full browser_preset=release test_tiers static asan browser unit tsan ;;
     windows) test_windows ;;
     macos | "macos "*) test_macos ;;

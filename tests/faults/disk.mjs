@@ -17,7 +17,7 @@ export function stop(why) {
 if (process.getuid() !== 0) stop('needs root, since it mounts a file system of its own: sudo ./dev power');
 if (!existsSync('/dev/loop-control'))
   stop('needs loop devices, and this system has none (a container without them?): run it on a machine of its own');
-if (!existsSync(cutter)) stop(`${cutter} is not built: ./dev build release, or name another with SAWT_CUT_POWER`);
+if (!existsSync(cutter)) stop(`${cutter} is not built: ./dev build release all, or name another with SAWT_CUT_POWER`);
 
 function does(command, ...words) {
   const { status, stderr, error } = spawnSync(command, words, { encoding: 'utf8' });
