@@ -25,13 +25,7 @@ option(SAWT_ALL_UBSAN_CHECKS "Keep the checks of UBSan that double the time to c
 set(SAWT_BATCH_SIZE 8 CACHE STRING "The most sources in one batch; see cmake/batches.cmake")
 set(SAWT_SANITIZE "" CACHE STRING "Sanitizers for our code, as for -fsanitize=")
 
-find_program(CCACHE ccache)
-if(CCACHE AND PROJECT_IS_TOP_LEVEL AND NOT DEFINED CMAKE_CXX_COMPILER_LAUNCHER)
-  # Depend mode spares a cache miss the extra preprocessor run. The sloppiness is what precompiled headers require.
-  # With relative paths, checkouts in different folders share the cache.
-  set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_DEPEND=1 CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_NOHASHDIR=1
-    CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime ${CCACHE})
-endif()
+include(cmake/ccache.cmake)
 
 # GCC compiles a tenth faster if it collects no garbage below 1 GB. That needs memory for each of Ninja's jobs.
 cmake_host_system_information(RESULT cores QUERY NUMBER_OF_LOGICAL_CORES)

@@ -15,6 +15,7 @@ endif()
 set(CMAKE_CXX_FLAGS_RELEASE "-O2 -DNDEBUG")  # for size Emscripten inlines nothing, and a log of 100,000 lines then takes 20 s instead of a few
 
 get_filename_component(top ${CMAKE_CURRENT_SOURCE_DIR}/../.. ABSOLUTE)
+include(${top}/cmake/ccache.cmake)
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${top}/server/record/*.cpp)
 list(REMOVE_ITEM sources ${top}/server/record/results/count_case.cpp)  # reads case files, and no log has one
 
@@ -57,5 +58,7 @@ target_link_options(record PRIVATE -fwasm-exceptions --no-entry -sSTANDALONE_WAS
 set_target_properties(record PROPERTIES SUFFIX .wasm)
 
 # The record's own sources are compiled in batches.
-set_target_properties(record PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 55)
 set_source_files_properties(record.cpp ${others} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+set(SAWT_BATCH_SIZE 100)
+include(${top}/cmake/batches.cmake)
+sawt_batch_target(record)
