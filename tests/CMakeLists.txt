@@ -1,3 +1,5 @@
+enable_language(C)
+
 if(CMAKE_BUILD_TYPE STREQUAL Debug)
   add_compile_options(-O0)  # a test's own code is compiled more often than it runs
   if(LINUX)
@@ -65,8 +67,13 @@ foreach(folder unit counting install core formats downloads log fuzz kill faults
   set_property(DIRECTORY ${folder} PROPERTY LABELS ${folder})  # the areas of `./dev test quick`
 endforeach()
 
+# Preloaded into the servers of the `test` build; see tests/gate.sh.
+add_library(key_cache MODULE support/key_cache.c)
+target_link_libraries(key_cache PRIVATE OpenSSL::Crypto ${CMAKE_DL_LIBS})
+set_target_properties(key_cache PROPERTIES C_STANDARD 11 UNITY_BUILD OFF COMPILE_OPTIONS "-Wall;-Wextra" LINK_OPTIONS "")
+
 add_custom_target(basic_programs)
-add_dependencies(basic_programs sawt unit_tests fault_shim)
+add_dependencies(basic_programs sawt unit_tests fault_shim key_cache)
 
 if(CMAKE_BUILD_TYPE STREQUAL Debug)
   add_subdirectory(bench EXCLUDE_FROM_ALL)  # no test runs them, and their figures need an optimised build

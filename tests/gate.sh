@@ -156,7 +156,7 @@ preset_of() {
 targets_of() {
     case $1 in
     basic) say basic_programs ;;
-    workshops | pages | browser | everywhere) say sawt fault_shim ;;
+    workshops | pages | browser | everywhere) say sawt fault_shim key_cache ;;
     *) say all ;;
     esac
 }
@@ -222,6 +222,9 @@ run_tier() {
         not_run "$tier"
         return 1
     fi
+    # Servers reuse their RSA keys in this build, and generate them as usual in the others.
+    local -x SAWT_KEY_CACHE=''
+    [ "$preset" != test ] || SAWT_KEY_CACHE=$PWD/build/test/tests/libkey_cache.so
     case $tier in
     basic) with_workshops 0 "$preset" basic ;;
     sanitized) with_workshops 1,2,25 "$preset" sanitized ;;

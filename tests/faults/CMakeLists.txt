@@ -1,6 +1,5 @@
 # The whole program on a disk that fails. The tools stand between it and the system: a library before the C library, and what cuts the power of
 # a file system. The tests themselves are scripts, since what they drive is the program as people run it.
-enable_language(C)
 add_library(fault_shim MODULE shim.c)
 target_link_libraries(fault_shim PRIVATE ${CMAKE_DL_LIBS})
 # It must not depend on a sanitizer's library, which it is loaded before, nor be built in batches.

@@ -9,6 +9,16 @@ import { request } from './http.mjs';
 import { lanName } from './packages.mjs';
 import { failRun, hasSanitizerReport, ProgramProcess, scratchFolder, stopSignal } from './program.mjs';
 
+let starts = 0;
+
+/** Adds the library in SAWT_KEY_CACHE, built from key_cache.c. Each start takes the next of 32 keys, so a restart has another. */
+function withKeyCache(env = {}) {
+  const library = process.env.SAWT_KEY_CACHE;
+  if (!library) return env;
+  const LD_PRELOAD = [env.LD_PRELOAD ?? process.env.LD_PRELOAD, library].filter(Boolean).join(':');
+  return { ...env, LD_PRELOAD, SAWT_KEY_FILE: `${library}.${starts++ % 32}.pem` };
+}
+
 /** One run of `sawt serve`. The caller judges how it ends. */
 export class ServerProcess extends ProgramProcess {
   /**
@@ -16,9 +26,9 @@ export class ServerProcess extends ProgramProcess {
    * @param {{env?: object, build?: string, listen?: string, threads?: number | null}} [options] `threads` applies unless `args` set
    *   them; null leaves the choice to the program
    */
-  constructor(args, { listen = '127.0.0.1:0', threads = 2, ...options } = {}) {
+  constructor(args, { listen = '127.0.0.1:0', threads = 2, env, build } = {}) {
     const thread_args = threads === null || args.includes('--threads') ? [] : ['--threads', String(threads)];
-    super(['serve', '--listen', listen, ...thread_args, ...args], options);
+    super(['serve', '--listen', listen, ...thread_args, ...args], { env: withKeyCache(env), build });
     /** The parsed ready line, or null if the process ended without one. */
     this.ready = new Promise((resolve) => {
       const findReadyLine = () => {
