@@ -125,16 +125,14 @@ test('a route admits the declared links and no other', async () => {
 
 test('the other routes answer a link as they answer a wrong key', async () => {
   const comparable = ({ status, text }) => [status, status < 300 ? '' : text];
-  await Promise.all(
-    routes
-      .filter((route) => !admitted(route))
-      .flatMap((route) =>
-        Object.entries(keys).map(async ([name, key]) => {
-          const answers = await Promise.all([key, 'a'.repeat(key.length)].map((shown) => ask(route, shown)));
-          assert.deepEqual(...answers.map(comparable), `${name}: ${shortName(route)}`);
-        }),
-      ),
-  );
+  // One route at a time: on a busy machine, hundreds of connections stay silent until the server closes them.
+  for (const route of routes.filter((each) => !admitted(each)))
+    await Promise.all(
+      Object.entries(keys).map(async ([name, key]) => {
+        const answers = await Promise.all([key, 'a'.repeat(key.length)].map((shown) => ask(route, shown)));
+        assert.deepEqual(...answers.map(comparable), `${name}: ${shortName(route)}`);
+      }),
+    );
 });
 
 test("a viewer gets no key, and a manager only its own workshops'", async () => {
