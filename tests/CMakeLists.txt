@@ -9,13 +9,11 @@ if(CMAKE_BUILD_TYPE STREQUAL Debug)
   endif()
 endif()
 
-# `./dev test` runs the tests labelled `basic`. They need only the target basic_programs and Node.js. `.ci/run` runs all others
-# with sanitizers, and repeats these few there.
+# `./dev test` runs the tests labelled `basic`. They need only the target basic_programs and Node.js. All others are `extended`.
 set(basic_tests unit documents privacy releases lifecycle images transfer formats_commands kill_program kill_secret_close backup
   "plan_.*" "plain_(forms|audience|survey)" "workspaces_.*" "docs_.*" edited_agenda wifi_password strangers input_files desktop
   connection_check built_in_pages following language_fallback scale_labels)
 set(need_other_tools plan_schemas docs_catalogues)
-set(repeated_with_sanitizers unit documents privacy releases transfer kill_program plain_forms workspaces_access input_files)
 list(JOIN basic_tests | basic_pattern)
 
 # Every test runs through run_test.sh, which fails it on a sanitizer report or an unexpected skip, and fills in the
@@ -33,14 +31,11 @@ function(add_test)
     COMMAND ${PROJECT_SOURCE_DIR}/tests/run_test.sh ${test_NAME} ${program} ${test_COMMAND})
   set_tests_properties(${test_NAME} PROPERTIES SKIP_RETURN_CODE 77)
 
-  set(labels "")
+  set(label extended)
   if(test_NAME MATCHES "^(${basic_pattern})$" AND NOT test_NAME IN_LIST need_other_tools)
-    list(APPEND labels basic)
+    set(label basic)
   endif()
-  if(NOT labels OR test_NAME IN_LIST repeated_with_sanitizers)
-    list(APPEND labels sanitized)
-  endif()
-  set_tests_properties(${test_NAME} PROPERTIES LABELS "${labels}")
+  set_tests_properties(${test_NAME} PROPERTIES LABELS ${label})
 
   # CTest starts the costliest first, and has no timings of its own in a clean checkout.
   set(longest_last documents privacy room sim_recount faults_each_call install nodes_hall log online_tunnel faults_of_a_room transfer
@@ -67,7 +62,7 @@ foreach(folder unit counting install core formats downloads log fuzz kill faults
   set_property(DIRECTORY ${folder} PROPERTY LABELS ${folder})  # the areas of `./dev test quick`
 endforeach()
 
-# Preloaded into the servers of the `test` build; see tests/gate.sh.
+# Preloaded into the servers that tests start; see tests/gate.sh.
 add_library(key_cache MODULE support/key_cache.c)
 target_link_libraries(key_cache PRIVATE OpenSSL::Crypto ${CMAKE_DL_LIBS})
 set_target_properties(key_cache PROPERTIES C_STANDARD 11 UNITY_BUILD OFF COMPILE_OPTIONS "-Wall;-Wextra" LINK_OPTIONS "")

@@ -2,7 +2,7 @@
 # ./dev test: the checks, their order and the summary.
 
 gate_dir=build/gate # logs and timings of the last run
-test_preset=${SAWT_TEST_PRESET:-test} # the build for the tiers basic, suites, workshops, pages and lint
+test_preset=${SAWT_TEST_PRESET:-test} # the build for the tiers basic, extended, suites, workshops, pages and lint
 workshops_file=tests/browser/whole_workshop.test.mjs
 
 # --- the checks ---------------------------------------------------------------------------------------------------
@@ -145,8 +145,8 @@ summary() {
 preset_of() {
     case $1 in
     unit) say release ;;
-    basic | suites | workshops | pages) say "$test_preset" ;;
-    asan | sanitized) say "${asan_preset:-asan}" ;;
+    basic | extended | suites | workshops | pages) say "$test_preset" ;;
+    asan) say "${asan_preset:-asan}" ;;
     tsan) say tsan ;;
     browser | everywhere) say "${browser_preset:-asan}" ;;
     esac
@@ -180,7 +180,7 @@ prepare() {
     start_phase 0 "test tools" install_test_tools "$@"
     # A build that fails is reported by the tiers that need it.
     if wants_library; then
-        [ -z "$last_preset" ] || phase "start $last_preset" compile "$last_preset" sawt_record || true # it needs no pages
+        [ -z "$first_build" ] || phase "build the library" compile "$(preset_of "$first_build")" sawt_record || true
         finish_phase "test tools" && phase "WebAssembly" library || return 1
     fi
     # These tests keep only one core busy, so they run beside the build.
@@ -222,12 +222,12 @@ run_tier() {
         not_run "$tier"
         return 1
     fi
-    # Servers reuse their RSA keys in this build, and generate them as usual in the others.
+    # Servers reuse their RSA keys in the build for everyday tests. The tiers of a full run generate them as usual.
     local -x SAWT_KEY_CACHE=''
-    [ "$preset" != test ] || SAWT_KEY_CACHE=$PWD/build/test/tests/libkey_cache.so
+    [ "$preset" != "$test_preset" ] || SAWT_KEY_CACHE=$PWD/build/$preset/tests/libkey_cache.so
     case $tier in
     basic) with_workshops 0 "$preset" basic ;;
-    sanitized) with_workshops 1,2,25 "$preset" sanitized ;;
+    extended) with_workshops 1,2,25 "$preset" extended ;;
     browser) phase browser run_browsers "$preset" ${full:+--full} ;;
     workshops) phase "whole workshops" run_browsers "$preset" "$workshops_file" ;;
     pages) phase "other browser tests" run_browsers "$preset" --except "$workshops_file" ;;
@@ -237,17 +237,15 @@ run_tier() {
 }
 
 test_tiers() {
-    local tier name first_build='' last_preset='' full='' launcher=() tiers=() result=passed
+    local tier name first_build='' full='' launcher=() tiers=() result=passed
     local -A built=() background=()
     for tier in "$@"; do
         case $tier in
         static) tiers+=(lint scripts) ;;
-        scripts | basic | suites | workshops | lint | pages | sanitized | unit | asan | tsan | browser | everywhere) tiers+=("$tier") ;;
-        *) fail "unknown tier $tier: use scripts, basic, suites, workshops, lint, pages, static, sanitized, unit, asan, tsan, browser or everywhere; or full, or quick AREA" ;;
+        scripts | basic | extended | suites | workshops | lint | pages | unit | asan | tsan | browser | everywhere) tiers+=("$tier") ;;
+        *) fail "unknown tier $tier: use scripts, basic, extended, suites, workshops, lint, pages, static, unit, asan, tsan, browser or everywhere; or full, or quick AREA" ;;
         esac
-        [ -n "$(preset_of "$tier")" ] || continue
-        first_build=${first_build:-$tier}
-        last_preset=$(preset_of "$tier")
+        [ -z "$(preset_of "$tier")" ] || first_build=${first_build:-$tier}
     done
     set -- "${tiers[@]}"
     [ "${SAWT_FULL:-}" != 1 ] || full=yes
@@ -275,10 +273,10 @@ test_default() {
     cat <<'TEXT'
 
 Longer runs add:
-  ./dev test suites   the server's C++ tests, simulations, disk faults, clusters and the WebAssembly library
-  ./dev test pages    the browser tests of each page
-  .ci/run             both of these, with sanitizers and linters; a change must pass it
-  ./dev test full     more seeds, and every browser test in Firefox and WebKit too
+  ./dev test extended   the server's C++ tests, simulations, disk faults, clusters, WebAssembly and three more workshops
+  ./dev test pages      the browser tests of each page
+  .ci/run               all of these, with sanitizers and linters; a change must pass it
+  ./dev test full       more seeds, and every browser test in Firefox and WebKit too
 TEXT
     return $status
 }
