@@ -230,7 +230,7 @@ private:
         if (deed == "countdown") asked["then"] = chance_.one_of(std::array{"close", "warn"});
         if ((deed == "exclude" || deed == "lock") && chance_.below(2) == 0) asked["since"] = chance_.below(60);
         if (deed == "cover" || deed == "uncover") asked["word"] = chance_.one_of(std::array{"leather", "wool"});
-        if (deed == "merge" || deed == "part") asked["options"] = {option_of(item, option), "leather", "wool"};
+        if (deed == "merge" || deed == "part") asked["options"] = some_terms(item, option);
         if (deed == "show") asked["view"] = chance_.one_of(std::array{"item", "groups", "join", "plan", "black"});
         say(socket_of(chance_.one_in(10) ? 1 + chance_.below(5) : 0), std::move(asked));
     }
@@ -295,6 +295,16 @@ private:
         const auto all = it->plan.option_ids.empty() ? it->now().box->count().terms : it->plan.option_ids;
         for (std::size_t left = extras_.below(3); left > 0 && !all.empty(); --left) some.push_back(extras_.one_of(all));
         return some;
+    }
+
+    // Two texts that were written in a vote, or else some that were not.
+    json some_terms(const std::string& item, const json& else_this) {
+        const item_state* it = hall_.state().find(item);
+        if (it != nullptr && !it->rounds.empty() && it->plan.option_ids.empty() && !it->is_hidden(it->now())) {
+            const auto terms = it->now().box->count().terms;
+            if (terms.size() >= 2) return json::array({terms.front(), terms.back()});
+        }
+        return {option_of(item, else_this), "leather", "wool"};
     }
 
     json option_of(const std::string& item, const json& else_this) {
