@@ -5,6 +5,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { readCsv } from '../browser/room/recount.mjs';
+import { agendaOf, poll } from '../support/agenda.mjs';
+import { need } from '../support/packages.mjs';
 import { hostile, StrategyDay } from './strategy_day.mjs';
 import { chartsOf, unzipped } from './word_file.mjs';
 
@@ -49,4 +51,20 @@ test('hostile texts stay texts on the page, in the report, the Word file, the sl
   const rows = readCsv((await day.file('log.csv')).toString());
   assert.ok(rows.some((row) => row.some((cell) => cell.includes(hostile.markup.slice(0, 14)))));
   for (const row of rows) for (const cell of row) assert.doesNotMatch(cell, /^[=+@\t]/);
+});
+
+test('a text with a separator in it stays one cell of the CSV, whichever separator is used', async (t) => {
+  const delimiters = { comma: ',', semicolon: ';', tab: '\t' },
+    items = Object.entries(delimiters).map(([id, sign]) => poll(id, { title: `one${sign}two` })),
+    day = await StrategyDay.open(t, agendaOf(items), [null]);
+  for (const { id } of items) await day.holds(id, [{ choice: 'a' }]);
+  for (const [name, delimiter] of Object.entries(delimiters)) {
+    const text = String(await day.file(`log.csv?delimiter=${name}`)),
+      { data } = need('papaparse').parse(text, { delimiter, header: true, skipEmptyLines: true });
+    assert.deepEqual(
+      data.filter(({ event }) => event === 'ballot').map(({ title, state }) => [title, state]),
+      items.map(({ title }) => [title, 'counted']),
+      name,
+    );
+  }
 });

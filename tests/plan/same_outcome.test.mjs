@@ -165,3 +165,14 @@ test('raised hands count as voters when no phone is present', async (t) => {
     [[7, 7]],
   );
 });
+
+test('a quorum that is reached exactly decides, and one ballot fewer does not', async (t) => {
+  const items = ['met', 'missed'].map((id) => ({ ...motion, id, params: { quorum: '1/2', eligible: 4 } })),
+    day = await open(t, items);
+  await day.holds('met', choices('aa'));
+  await day.holds('missed', choices('a'));
+  assert.deepEqual(
+    (await day.running.results()).items.map(({ rounds }) => rounds[0].result.decision.is),
+    ['adopted', 'no-quorum'],
+  );
+});

@@ -6,7 +6,7 @@ import { strToU8, zipSync } from 'fflate';
 import { attendeesOf, findAttendees } from '../../desk/cards/attendees.js';
 import { containsWords, nameWords } from '../../desk/cards/name_form.js';
 import { findHeader } from '../../desk/roster/columns.js';
-import { firstChoices } from '../../desk/roster/import_plan.js';
+import { firstChoices, importPeople } from '../../desk/roster/import_plan.js';
 import { LEFT_OUT, assignCards, peopleIn } from '../../desk/roster/people.js';
 import { readTableFile, readText } from '../../desk/roster/table_file.js';
 import { csvOf, encoded, xlsxOf } from './spreadsheets.js';
@@ -319,4 +319,25 @@ test('a column beside given names is read as family names, or asked about', () =
   for (const heading of ['اللقب', 'الكنية', 'العشيرة', '']) assert.equal(familyColumn(heading), 'asks', heading);
   assert.equal(familyColumn('الهاتف', 'عضو', '0791'), undefined);
   assert.equal(familyColumn('اللقب', 'عضو نموذجي أول', 'مهندس'), undefined, 'beside whole names, it is a title');
+});
+
+test('an import keeps the people who are on the list, and makes the cards that are missing', async () => {
+  const list = {
+    cards: [1, 2].map((card) => ({ card, state: 'unclaimed' })),
+    rows: [{ card: 1, name: 'Sample 1' }],
+    load() {},
+    run({ count }) {
+      for (let made = 0; made < count; made++) list.cards.push({ card: list.cards.length + 1, state: 'unclaimed' });
+    },
+    changeRows: (change) => (list.rows = change(list.rows)),
+  };
+  await importPeople(
+    { t: (key) => key },
+    list,
+    [2, 3].map((number) => ({ name: `Sample ${number}`, group: '' })),
+  );
+  assert.deepEqual(
+    list.rows,
+    [1, 2, 3].map((card) => ({ card, name: `Sample ${card}` })),
+  );
 });
