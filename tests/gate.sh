@@ -281,13 +281,17 @@ TEXT
     return $status
 }
 
-renew_documents() {
+# documents [check | record NAME ...]
+documents() {
+    [[ $* =~ ^(|check|record\ .+)$ ]] || fail "use ./dev documents, ./dev documents check or ./dev documents record NAME"
     skip_unbuilt_library
     build "$test_preset" sawt fault_shim
-    npm_packages all
+    export SAWT_PROGRAM=$PWD/build/$test_preset/sawt
+    [ "$*" != check ] || exec node --test-reporter=spec tests/documents/stored.test.mjs
+    [ "${1:-}" != record ] || node tests/documents/record.mjs "${@:2}"
     title "Renewing the stored documents"
-    SAWT_RENEW_DOCUMENTS=1 SAWT_PROGRAM=$PWD/build/$test_preset/sawt node --test-reporter=spec tests/documents/stored.test.mjs
-    title "Changed since the last commit; read them with: git diff tests/documents/stored"
+    SAWT_RENEW_DOCUMENTS=1 node --test-reporter=spec tests/documents/stored.test.mjs
+    title "Changed since the last commit. Read the new files (??), and: git diff tests/documents/stored"
     git status --short tests/documents/stored
 }
 

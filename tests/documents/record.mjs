@@ -1,18 +1,19 @@
 // Holds a sample meeting on the real server, and stores its data folder in logs/NAME.tar.gz.
 //
-//   node tests/documents/record.mjs NAME ...
+//   ./dev documents record NAME ...
 //
 // Record a meeting once: a new recording has other times, keys and check codes, which changes all of its stored documents.
 
 import { execFileSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 
 import { commandOutput } from '../support/program.mjs';
+import { archiveOf, hashFileOf, meetingNames, scriptHash } from './recordings.mjs';
 
 const names = process.argv.slice(2);
-if (names.length === 0) {
-  console.error('usage: node tests/documents/record.mjs NAME ..., for tests/documents/meetings/NAME.mjs');
+if (names.length === 0 || names.some((name) => !meetingNames.includes(name))) {
+  console.error(`Name a meeting of tests/documents/meetings: ${meetingNames.join(', ')}`);
   process.exit(2);
 }
 
@@ -20,9 +21,10 @@ for (const name of names) {
   const cleanups = [],
     { hold } = await import(`./meetings/${name}.mjs`),
     { running } = await hold({ after: (cleanup) => cleanups.push(cleanup) }),
-    archive = fileURLToPath(new URL(`logs/${name}.tar.gz`, import.meta.url));
+    archive = archiveOf(name);
   commandOutput(['backup', join(running.folder, 'copy/data'), '--data', join(running.folder, 'data')]);
   execFileSync('tar', ['-czf', archive, '--owner=0', '--group=0', '-C', join(running.folder, 'copy'), 'data']);
+  writeFileSync(hashFileOf(name), scriptHash(name));
   for (const cleanup of cleanups.reverse()) await cleanup();
   console.log(`recorded ${name}`);
 }

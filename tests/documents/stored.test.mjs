@@ -2,39 +2,45 @@
 
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
 import { top } from '../support/packages.mjs';
 import { scratchFolder } from '../support/program.mjs';
 import { outputsOf } from './outputs.mjs';
+import { archiveOf, hashFileOf, meetingNames, scriptHash } from './recordings.mjs';
 
 const STORED = 'tests/documents/stored';
-const ACTUAL = 'build/documents';
+const RELEASES = join(top, 'tests/releases/data');
 const scratch = scratchFolder();
-const renews = process.env.SAWT_RENEW_DOCUMENTS === '1';
 
-const namesIn = (folder, ending) =>
-  readdirSync(join(top, folder))
-    .filter((file) => file.endsWith(ending))
-    .map((file) => file.slice(0, -ending.length));
+/** Where the present documents are written. */
+const actual = process.env.SAWT_RENEW_DOCUMENTS === '1' ? STORED : 'build/documents';
 
 /** Of a release's data folder, the workshop with the features that it added. */
-function releaseMeeting(version) {
-  const path = join(top, 'tests/releases/data', version),
-    { meeting, tied_day, features, workshop } = JSON.parse(readFileSync(`${path}.json`)),
+function releaseMeeting(file) {
+  const version = file.replace('.json', ''),
+    { meeting, tied_day, features, workshop } = JSON.parse(readFileSync(join(RELEASES, file))),
     { code } = meeting ?? tied_day ?? features?.day ?? workshop;
-  return { name: `release_${version}`, archive: `${path}.tar.gz`, code };
+  return { name: `release_${version}`, archive: join(RELEASES, `${version}.tar.gz`), code };
 }
 
 const meetings = [
-  ...namesIn('tests/documents/logs', '.tar.gz').map((name) => ({
-    name,
-    archive: join(top, `tests/documents/logs/${name}.tar.gz`),
-  })),
-  ...namesIn('tests/releases/data', '.json').map(releaseMeeting),
+  ...meetingNames.map((name) => ({ name, archive: archiveOf(name) })),
+  ...readdirSync(RELEASES)
+    .filter((file) => file.endsWith('.json'))
+    .map(releaseMeeting),
 ];
+
+function assertRecorded(name) {
+  const advice = `Run: ./dev documents record ${name}`;
+  assert.ok(existsSync(hashFileOf(name)), `This meeting has not been recorded. ${advice}`);
+  assert.ok(
+    String(readFileSync(hashFileOf(name))) === scriptHash(name),
+    `Its script has changed since it was recorded. ${advice}`,
+  );
+}
 
 function write(folder, outputs) {
   rmSync(folder, { recursive: true, force: true });
@@ -42,21 +48,32 @@ function write(folder, outputs) {
   for (const [name, text] of outputs) writeFileSync(join(folder, name), text);
 }
 
+const changed = [];
+
 for (const meeting of meetings)
-  test(`the documents of ${meeting.name}`, async (t) => {
-    const stored = join(STORED, meeting.name),
-      actual = join(renews ? STORED : ACTUAL, meeting.name),
-      folder = mkdtempSync(join(scratch.path, 'meeting-'));
-    write(join(top, actual), await outputsOf(t, meeting, folder));
-    const { status, stdout, stderr } = spawnSync('diff', ['-U1', '-rN', stored, actual], {
+  test(`the documents of ${meeting.name} can be made`, async (t) => {
+    const { name } = meeting;
+    if (meetingNames.includes(name)) assertRecorded(name);
+    write(join(top, actual, name), await outputsOf(t, meeting, mkdtempSync(join(scratch.path, 'meeting-'))));
+    assert.ok(existsSync(join(top, STORED, name)), 'None are stored yet. Run: ./dev documents');
+    const diff = spawnSync('diff', ['-U1', '-rN', join(STORED, name), join(actual, name)], {
       cwd: top,
       encoding: 'utf8',
     });
-    assert.ok(
-      status === 0,
-      `They have changed. If every difference is intended, run ./dev documents.\n${stdout}${stderr}`,
-    );
+    if (diff.status === 0) return;
+    assert.equal(diff.status, 1, diff.stderr);
+    console.log(diff.stdout);
+    changed.push(`${name}: ${diff.stdout.match(/(?<=^diff .*\/)[^/\s]+$/gm).join(', ')}`);
   });
 
+test('they are the same as the stored ones', () =>
+  assert.ok(
+    changed.length === 0,
+    `These differ, as shown above. If every difference is intended, run: ./dev documents\n${changed.join('\n')}`,
+  ));
+
 test('every folder of stored documents belongs to a meeting', () =>
-  assert.deepEqual(readdirSync(join(top, STORED)).sort(), meetings.map(({ name }) => name).sort()));
+  assert.deepEqual(
+    readdirSync(join(top, STORED)).filter((folder) => !meetings.some(({ name }) => name === folder)),
+    [],
+  ));

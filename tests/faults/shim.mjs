@@ -9,7 +9,7 @@ import { program } from '../support/program.mjs';
 const shim = process.env.SAWT_FAULT_SHIM ?? join(dirname(program), 'tests/faults/libfault_shim.so');
 
 if (!existsSync(shim)) {
-  console.error(`${shim} is not built: ./dev build release all, or name another with SAWT_FAULT_SHIM`);
+  console.error(`${shim} is not built: ./dev build PRESET fault_shim, or name another with SAWT_FAULT_SHIM`);
   process.exit(2);
 }
 

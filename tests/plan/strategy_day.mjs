@@ -4,6 +4,7 @@
 import { Facilitator, Voter } from '../support/client.mjs';
 import { request } from '../support/http.mjs';
 import { Server } from '../support/server.mjs';
+import { until } from '../support/until.mjs';
 
 /** Markup, a formula, a turn of the direction, signs beyond the first plane, and a word that no line can break. */
 export const hostile = {
@@ -150,8 +151,14 @@ export class StrategyDay {
   /** A vote from its opening to its result on the wall. @param {string} item @param {object[]} ballots one for each voter who votes @param {number} [round] */
   async holds(item, ballots, round = 1) {
     await this.desk.act('open', { item });
-    ballots.forEach((ballot, at) => this.hall[at].cast(item, ballot, { round }));
-    await Promise.all(this.hall.map((voter) => voter.settled()));
+    const casts = ballots.map(async (ballot, at) => {
+      const voter = this.hall[at],
+        id = voter.cast(item, ballot, { round }),
+        refusal = () => voter.refusals.find((each) => each.id === id && !each.retry);
+      await until(`a ballot in ${item} is answered`, () => voter.receipts.has(id) || refusal(), { timeoutMs: 60_000 });
+      if (refusal()) throw new Error(`${JSON.stringify(ballot)} was refused in ${item}: ${refusal().text}`);
+    });
+    await Promise.all([...casts, ...this.hall.map((voter) => voter.settled())]);
     for (const act of ['close', 'reveal']) await this.desk.act(act, { item });
   }
 

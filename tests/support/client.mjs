@@ -105,7 +105,9 @@ export class Facilitator {
     this.connection.send({ type: 'act', id, do: command, ...fields });
     const reply = await this.connection.waitFor(`a reply to ${command}`, (message) => message.id === id);
     if (reply.type === 'refused')
-      throw new Error(`${command} was refused: ${reply.reason} ${reply.detail ?? ''} ${reply.text}`);
+      throw new Error(
+        `${command} was refused: ${reply.reason} ${reply.detail ?? ''} ${reply.text}${fields.item ? ` (item ${fields.item})` : ''}`,
+      );
     return reply;
   }
 
