@@ -48,9 +48,11 @@ function write(folder, outputs) {
   for (const [name, text] of outputs) writeFileSync(join(folder, name), text);
 }
 
+/** Arguments limit the run to those meetings. */
+const named = process.argv.slice(2);
 const changed = [];
 
-for (const meeting of meetings)
+for (const meeting of meetings.filter(({ name }) => named.length === 0 || named.includes(name)))
   test(`the documents of ${meeting.name} can be made`, async (t) => {
     const { name } = meeting;
     if (meetingNames.includes(name)) assertRecorded(name);
@@ -66,11 +68,12 @@ for (const meeting of meetings)
     changed.push(`${name}: ${diff.stdout.match(/(?<=^diff .*\/)[^/\s]+$/gm).join(', ')}`);
   });
 
-test('they are the same as the stored ones', () =>
-  assert.ok(
-    changed.length === 0,
-    `These differ, as shown above. If every difference is intended, run: ./dev documents\n${changed.join('\n')}`,
-  ));
+if (actual !== STORED)
+  test('they are the same as the stored ones', () =>
+    assert.ok(
+      changed.length === 0,
+      `These differ, as shown above. If every difference is intended, run: ./dev documents\n${changed.join('\n')}`,
+    ));
 
 test('every folder of stored documents belongs to a meeting', () =>
   assert.deepEqual(
