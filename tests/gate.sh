@@ -292,7 +292,7 @@ documents() {
     title "Renewing the stored documents"
     SAWT_RENEW_DOCUMENTS=1 node --test-reporter=spec tests/documents/stored.test.mjs "${@:2}"
     title "Changed since the last commit. Read the new files (??), and: git diff tests/documents/stored"
-    git status --short tests/documents/stored
+    git status --short tests/documents
 }
 
 # --- one area -----------------------------------------------------------------------------------------------------
