@@ -133,6 +133,11 @@ summary() {
         title "Slowest tests in $log"
         awk '/ Test +#[0-9]+: .* sec$/ { sub(/.*#[0-9]+: /, ""); printf "%6.0f s  %s\n", $(NF - 1), $1 }' "$log" | sort -rn | sed -n 1,10p
     done
+    # Repeated here, because a CI service may keep only the end of the output.
+    for log in "$gate_dir"/ctest-*.log; do
+        ! grep -qs '\*\*\*' "$log" || title "Output of the failed tests in $log"
+        [ ! -f "$log" ] || awk '/ Test +#[0-9]+: |^ +Start +[0-9]+: / { left = /\*\*\*/ ? 80 : 0 } left > 0 { left--; print }' "$log"
+    done
     if [ -s "$SAWT_SKIP_LOG" ]; then
         title "Skipped"
         cat "$SAWT_SKIP_LOG"
