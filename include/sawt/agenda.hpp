@@ -47,6 +47,7 @@ struct option {
 struct swot_line {
     std::string id;
     local_text text;
+    bool is_prompt = false;  // a question to the room, not a finding
 };
 
 struct swot_board {
@@ -54,6 +55,20 @@ struct swot_board {
 };
 
 enum class item_kind : std::uint8_t { slide, swot, vote };
+
+// What a vote contributes to the plan and the documents. See role.hpp.
+enum class item_role : std::uint8_t {
+    poll,        // opinions or ideas
+    aside,       // a poll that has nothing to do with the meeting's subject
+    swot,        // a SWOT board, or ideas under its four categories
+    volunteers,  // who will help with which project
+    motion,
+    decision,  // chooses among options that are none of the following
+    election,
+    priorities,  // its winners are the strategy's objectives
+    projects,    // selects the plan's projects
+    funding      // a budget that has the last word on the plan's projects
+};
 
 // What the log ties a ballot to. `secret`: a pseudonym for this item, with no group and no finer time than the vote's
 // opening, and nobody sees a result before the round is closed. `pseudonymous`: that pseudonym, the group and the
@@ -122,6 +137,8 @@ struct item {
 
     // The result that the options were made from, as it was then. Only the console reads it, to notice a change.
     std::optional<option_source> based_on{};
+
+    std::optional<item_role> role{};  // as recorded; role_of also covers items without one
 };
 
 struct stakeholder_group {
@@ -193,6 +210,7 @@ struct agenda {
     original_languages originals{};
     text_translations translations{};
     previous_ranking previous{};
+    std::uint64_t head_count = 0;  // the people present, as the organiser counted them; 0 if nobody did
 
     bool has_group(std::string_view id) const;
 };
@@ -218,6 +236,7 @@ inline constexpr std::size_t logo_bytes_max = 32 * 1024;   // in base64 it leave
 inline constexpr std::uint32_t logo_pixels_max = 2000;     // each way: a small file can unpack to a huge picture
 inline constexpr std::uint32_t picture_pixels_max = 1920;  // each way
 inline constexpr std::size_t logos_max = 4;
+inline constexpr std::uint64_t head_count_max = 1'000'000;
 
 std::variant<agenda, agenda_problem> read_agenda(const nlohmann::json& file);
 

@@ -108,7 +108,8 @@ enum class deed : std::uint8_t {
     tiebreak,
     chart,
     reset,
-    update
+    update,
+    role
 };
 
 std::string_view to_text(deed what);
@@ -179,6 +180,9 @@ struct act {
     std::string group;                     // cards
     std::optional<std::uint32_t> card;     // reissue, revoke
     std::optional<std::string> chart;      // chart: absent for automatic
+    std::optional<std::string> role{};     // role
+    bool changes_meaning = false;          // amend: it is more than a spelling correction, says the facilitator
+    bool with_cards = false;               // hands: limited by the voting cards that are present
 
     // A participant's question or upvote, as opposed to a command that steers the workshop.
     bool is_from_voter() const { return what == deed::ask || what == deed::upvote; }

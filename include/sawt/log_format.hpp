@@ -12,6 +12,9 @@
 //   6  the entry `update`; `in_favour`, `priorities`, `runoff_of` and `based_on` in votes; `money` in budgets; `low`
 //      and `high` in rating scales; an amount as the `cost` of a project; `originals`; the workshop's `translations`;
 //      languages other than ar, en, fr and es; `languages` in votes by the method `words`
+//   7  the entry `role`; `role` in items and `prompt` in SWOT lines; `head_count`; `changes_meaning` in `amend`;
+//   `hands`
+//      with voting cards; `ids` in the ballots of working groups
 #pragma once
 
 #include <sawt/entry.hpp>
@@ -22,7 +25,7 @@
 namespace sawt {
 
 // The newest version that this library reads and writes.
-inline constexpr std::uint32_t log_format_max = 6;
+inline constexpr std::uint32_t log_format_max = 7;
 
 // The oldest version whose readers replay this event correctly.
 std::uint32_t log_format_for(const event& what);

@@ -39,8 +39,24 @@ decimal to_percent(const rational& share);
 
 // Shares of one base that stand side by side, in per cent, all with as many decimals: none, or one where whole numbers
 // would mislead, that is where the scores make up the whole base and the rounded ones do not add up to 100, or where
-// something would show as 0 or 100 that is not. What has no score, and every score of an empty base, is 0.
+// something would show as 0 or 100 that is not. They have more where different scores would look
+// the same. What has no score, and every score of an empty base, is 0.
 std::vector<decimal> to_percents(std::span<const std::optional<rational>> scores, const rational& base);
+
+// What a percentage must not be confused with.
+struct percent_context {
+    std::span<const rational> others{};   // the shares that it is compared with, itself included
+    std::optional<rational> threshold{};  // a share that must be exceeded
+};
+
+// The fewest decimals, up to 4, with which different shares look different and none seems to be on the other side of
+// the threshold.
+unsigned percent_decimals(const percent_context& context);
+
+// As above, with at least that many decimals.
+decimal to_percent(const rational& share, const percent_context& context);
+std::vector<decimal> to_percents(
+    std::span<const std::optional<rational>> scores, const rational& base, const std::optional<rational>& threshold);
 
 // The category in one language. plural_of (languages.hpp) serves every language.
 plural arabic_plural(const decimal& shown);

@@ -3,6 +3,8 @@
 // it can be read at any moment and cannot say anything else than the log. Pure.
 #pragma once
 
+#include <sawt/notice.hpp>
+#include <sawt/numbers.hpp>
 #include <sawt/workshop.hpp>
 
 #include <nlohmann/json_fwd.hpp>
@@ -40,11 +42,10 @@ struct plan_project {
     std::optional<cost_band> cost;
     bool is_void = false;
 
-    // From votes on the projects. A vote by name asks who helps; any other one chooses, and a budget has the
-    // last word.
+    // From the votes with the roles `projects`, `funding` and `volunteers`. A budget has the last word.
     bool is_chosen = false;
     std::uint64_t votes = 0;
-    std::vector<std::string> helpers{};  // names, in alphabetical order
+    std::vector<std::string> helpers{};  // names, in alphabetical order; "" in an anonymous vote
 
     project_translations translations{};
     project_answers original{};  // the table's own words where the facilitator corrected them; never hidden ones
@@ -64,6 +65,9 @@ struct plan_project {
 
     // What a budget vote gave it: zero if it was not funded, and absent if it was on no such ballot.
     std::optional<plan_amount> funding{};
+
+    // Whether it is in the plan and its total: it was chosen, or it belongs to an objective and none was chosen.
+    bool is_planned = false;
 
     project_status status() const { return timeline.empty() ? project_status::not_started : timeline.back().status; }
 };
@@ -96,6 +100,19 @@ struct plan_objective {
     std::vector<local_text>
         tied_with{};  // if the facilitator's tie-break adopted it: the options that it was chosen over
     std::optional<plan_runoff> runoff{};
+
+    // The vote that adopted it, if any, and how to word its support.
+    std::string item{};
+    std::uint64_t ballots = 0;
+    bool counts_points = false, is_weighted = false;
+    decimal percent{};  // `share`, rounded so that it neither ties with another option nor crosses a majority
+};
+
+// The notices beside the result of a vote that the plan rests on.
+struct plan_notices {
+    std::string item;
+    local_text title;
+    std::vector<notice> notices;
 };
 
 // What tomorrow's telephone calls are about.
@@ -119,7 +136,7 @@ struct plan_loose_end {
 };
 
 struct strategy_plan {
-    std::string item;  // the vote on the priorities; "" where none has decided anything yet
+    std::string item;  // the first vote on the priorities; "" where none has decided anything yet
     round_number round = 0;
     std::string check;
     std::uint64_t ballots = 0, voters = 0;
@@ -142,9 +159,16 @@ struct strategy_plan {
     bool is_weighted = false;    // and weighted by group, unlike their numbers of people
 
     std::vector<plan_budget> budgets{};  // that funded some project
+
+    // How many planned projects have been dropped since, and `cost` without them.
+    std::size_t dropped_projects = 0;
+    std::optional<cost_band> remaining_cost{};
+
+    std::vector<std::string> priority_votes{};  // the ids of all votes that set priorities
+    std::vector<plan_notices> notices{};        // for the room
 };
 
-// A line of a SWOT board that is a question is a template's prompt, not a finding.
+// Whether the line is a question. swot_line::is_prompt says whether it is a prompt.
 bool is_swot_prompt(std::string_view line);
 
 // Whether the vote funds options from a budget.

@@ -62,6 +62,7 @@ using project_edits = std::map<std::string, project_edit>;
 struct carried_project {
     entry_number entry = 0;
     project_answers answers;
+    std::uint64_t id = 1;  // the working group's own, which stays the same while it corrects the project
 };
 
 // "3" for "3-1".

@@ -13,8 +13,8 @@ enum class vote_purpose : std::uint8_t {
 
 vote_purpose purpose_of(const item& vote);
 
-// Whether the adopted options are a strategy's objectives. Unless the item says so itself, they are if it is a
-// selection of several options by a method that is not meant for elections or budgets.
+// Whether the adopted options are a strategy's objectives, judging by the item alone. role_of (role.hpp) also knows
+// the votes around it.
 bool sets_priorities(const item& vote);
 
 // Whether outputs mark the option as adopted. The option against a motion never is, even if the decision lists it.

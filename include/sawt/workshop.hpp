@@ -164,6 +164,13 @@ struct vote_round {
 
     // The announced runoffs of this round, in the order in which they were first opened.
     std::vector<runoff_outcome> runoffs;
+
+    // What the count adopted before each reopening, and whether it adopted anything else at the last close.
+    std::set<std::vector<std::string>> earlier_winners{};
+    bool has_other_winners = false;
+
+    bool had_cards_changed = false;   // some were issued or revoked while it was open
+    std::uint64_t cards_present = 0;  // claimed when it closed
 };
 
 // A wording that was changed when people had voted already: they had read the old one.
@@ -174,6 +181,7 @@ struct amendment {
     local_text before, after;
     round_number round = 0;     // the one that people were voting in, or had
     std::uint64_t ballots = 0;  // that it had by then
+    bool changes_meaning = false;
 };
 
 struct item_state {
@@ -187,6 +195,7 @@ struct item_state {
     std::vector<amendment> amended;
     std::map<std::string, carried_project> carried;  // the projects that its options came from, by "ITEM/ROUND/PROJECT"
     entry_number added = 0;                          // the `add` command that made it, unless it was replaced since
+    bool was_added_in_meeting = false;               // after some vote had opened
 
     // The round whose verdict is that of the item: the one that was named, else the last closed one with counted
     // ballots; never a void one. Null until there is one. A round that was opened by mistake and got no ballot changes
@@ -311,6 +320,9 @@ public:
     std::uint64_t voters() const { return participants_.size() - lost_cards_; }
     std::uint64_t voters_of(std::string_view group) const;
 
+    // Those of them who joined on the shared tablet, by group.
+    const std::map<std::string, std::uint64_t, std::less<>>& tablet_voters() const { return tablet_voters_; }
+
     const question_board& questions() const { return questions_; }
 
     // Whether only holders of voting cards may vote.
@@ -332,7 +344,7 @@ public:
     utc_seconds created_at() const { return created_at_; }
 
     // Who can vote in a round: of a closed one as it was at the close, of all others those who have joined by now.
-    // Where the item says how many are entitled, they are `all`.
+    // Where the item says how many are entitled, they are `all`, even if more have voted.
     attendance could_vote(const item_state& of, const vote_round& round) const;
     std::vector<std::string> group_ids() const;
 
@@ -405,11 +417,13 @@ private:
     void apply_reset(const act& command, entry_number entry, applied& into);
     void update_eligible(item_state& it);
     void apply_update(const act& command, item_state& it);
+    void apply_role(const act& command, item_state& it, applied& into);
     void update_runoffs(applied& into);
 
     std::optional<refusal> check_reset(const act& command) const;
     std::optional<refusal> check_card_command(const act& command) const;
     std::optional<refusal> check_join_with_cards(const participant_joined& came) const;
+    std::optional<refusal> check_hands_against_cards(const act& command, const vote_round& round) const;
     std::optional<refusal> check_voters_against_cards(const item_state& it, const std::string& voter) const;
     std::optional<refusal> objection_to(const workshop_made& made) const;
     std::optional<refusal> objection_to(const participant_joined& came) const;
@@ -437,6 +451,7 @@ private:
     std::shared_ptr<const round_votes> frozen_;
     std::unordered_map<std::string, participant> participants_;
     std::map<std::string, std::uint64_t, std::less<>> by_group_;
+    std::map<std::string, std::uint64_t, std::less<>> tablet_voters_;
     group_order order_;
     question_board questions_;
     card_registry cards_;

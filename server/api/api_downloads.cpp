@@ -2,7 +2,7 @@
 #include "server/api/api.hpp"
 
 #include "server/api/api_requests.hpp"
-#include "server/export/csv.hpp"
+#include "server/export/plain_text/csv.hpp"
 
 #include <nlohmann/json.hpp>
 #include <spdlog/spdlog.h>
@@ -30,7 +30,8 @@ void api::download(const net::request& asked, room_host* host, const answer& don
         ? agenda_copy_named(net::query_value(asked.query, "as").value_or("template"))
         : agenda_copy::as_template;
     if (!as) return done(error(400, "bad-message", asked, "as must be template, repeat, same-group or another-group"));
-    const bool has_plan = kind.format == download_format::report || kind.format == download_format::plan;
+    const bool has_plan = kind.format == download_format::report || kind.format == download_format::plan ||
+        kind.format == download_format::strategy;
     const bool as_adopted = has_plan && net::query_value(asked.query, "as") == "adopted";
     const bool has_annex = kind.format != download_format::report || net::query_value(asked.query, "annex") != "0";
     const auto delimiter_name =

@@ -9,7 +9,7 @@
 
 #include "server/downloads/downloads.hpp"
 #include "server/downloads/round_download.hpp"
-#include "server/export/csv.hpp"
+#include "server/export/plain_text/csv.hpp"
 #include "server/log/advice.hpp"
 #include "server/platform/process.hpp"
 #include "server/transfer/file_writer.hpp"

@@ -1,6 +1,6 @@
 #include "server/cli/export_format.hpp"
 
-#include "server/export/csv.hpp"
+#include "server/export/plain_text/csv.hpp"
 #include "server/formats/ballot_format.hpp"
 #include "server/formats/reading.hpp"
 

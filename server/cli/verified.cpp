@@ -2,7 +2,8 @@
 
 #include "server/cli/terminal.hpp"
 #include "server/core/views.hpp"
-#include "server/export/sheet_text.hpp"
+#include "server/export/content/sheet_text.hpp"
+#include "server/export/plain_text/recount_notices.hpp"
 
 #include <sawt/purpose.hpp>
 
@@ -77,29 +78,6 @@ std::string in_first_language(const local_text& text, const workshop& state) {
     return one_line(text.in(first_language(state)));
 }
 
-// What a reader must know before taking the round's figures for the decision.
-void print_round_notes(std::ostream& to, const workshop& state, const item_state& it, const vote_round& round) {
-    const vote_round* official = it.standing();
-    if (!it.plan.note.empty()) to << "    Note: " << in_first_language(it.plan.note, state) << "\n";
-    if (!round.annulled.empty())
-        to << "    This round was annulled: " << in_first_language(round.annulled, state) << "\n";
-    else if (official != nullptr && official != &round)
-        to << "    This is not the official result; round " << official->number << " is.\n";
-    for (const option& one : it.plan.options)
-        if (const auto found = round.annulled_options.find(one.id); found != round.annulled_options.end())
-            to << "    The option \"" << in_first_language(one.text, state)
-               << "\" was annulled: " << in_first_language(found->second, state) << "\n";
-    if (round.was_reopened) to << "    Voting was closed and then reopened.\n";
-    for (const auto& [before, after] : it.wordings_edited_since(round))
-        to << "    Edited after people had voted: \"" << one_line(before) << "\" became \"" << one_line(after)
-           << "\"\n";
-    if (const auto eligible = it.plan.entitled.eligible; eligible && round.ballots_told() > *eligible)
-        to << "    There are more ballots than the " << *eligible << " eligible voters.\n";
-    if (const std::uint64_t hands = round.hands_raised(); hands > 0)
-        to << "    The ballots include " << plural(hands, "raised hand", "raised hands") << ".\n";
-    if (!it.plan.weighting.weights.empty()) to << "    The totals are weighted by group.\n";
-}
-
 void print_round(std::ostream& to, const workshop& state, const item_state& it, const vote_round& round) {
     const round_result counted = without_covered(it.plan, state.count(it, round));
     to << "\n  " << in_first_language(it.plan.title, state) << " (" << one_line(it.plan.method) << ")";
@@ -111,7 +89,10 @@ void print_round(std::ostream& to, const workshop& state, const item_state& it, 
     if (counted.cast.superseded > 0)
         to << "; " << counted.cast.superseded << " replaced by a later ballot from the same voter";
     to << "\n";
-    print_round_notes(to, state, it, round);
+    if (!it.plan.note.empty()) to << "    Note: " << in_first_language(it.plan.note, state) << "\n";
+    for (const std::string& line : exporting::plain_text::recount_notices(
+             notices_of(state, it, round, notice_audience::documents), first_language(state)))
+        to << "    " << one_line(line) << "\n";
     const json result = to_json(counted.total, counted.cast, round.box->entitled(), it.plan.option_ids);
     const bool closed = round.status == item_status::closed;
     const verdict decided = verdict_on(it.plan, round, counted);
@@ -120,8 +101,6 @@ void print_round(std::ostream& to, const workshop& state, const item_state& it, 
         if (const std::string says = exporting::verdict_text(in, it.plan, result, decided); !says.empty())
             to << "    " << one_line(says) << "\n";
     }
-    if (closed && std::ranges::count(decided.ties, parted_tie::rule::order, &verdict::parted::by) > 0)
-        to << "    A tie was decided by the order of the options.\n";
     const auto tell = [&](const std::string& id, std::string_view name) {
         const auto score = result["scores"].find(id);
         to << "    " << (closed && is_shown_as_adopted(it.plan, decided, id) ? "* " : "  ")

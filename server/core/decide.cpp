@@ -147,6 +147,7 @@ decision decide(const workshop& state, const actor& who, const act_request& aske
     if (it != nullptr) turn_into_project_edit(done, *it);
     if (done.what == deed::open && it != nullptr && !it->rounds.empty())
         done.sealed = it->plan.ballots == secrecy::secret && it->now().status == item_status::waiting;
+    done.with_cards = done.what == deed::hands && state.has_cards();
     if (done.what == deed::countdown) {
         if (!done.then) done.then = "warn";
         if (done.seconds && *done.seconds > 0) done.ends = now + *done.seconds;

@@ -240,6 +240,7 @@ std::string room_frame(const visible_workshop& of, const presence& here) {
     std::string view = R"({"type":"room")";
     add_number(view, "connected", turnout.connected);
     add_number(view, "voters", turnout.voters);
+    if (turnout.people) add_number(view, "people", *turnout.people);
     add_number(view, "voted", turnout.voted);
     add_number(view, "here", turnout.here);
     if (!turnout.item.empty()) add_id(view, "item", turnout.item);

@@ -209,6 +209,8 @@ act_request read_act(const json& from) {
     if (names("group")) a.group = id_of(from, "group");
     if (names("card")) a.card = whole_of(from, "card");
     if (names("chart")) a.chart = text_of(from, "chart");
+    if (names("role")) a.role = text_of(from, "role");
+    if (names("changes_meaning")) a.changes_meaning = maybe_flag(from, "changes_meaning").value_or(false);
     if (a.word) check_idea_length(*a.word, "word");
     for (const std::string& idea : a.texts) check_idea_length(idea, "each text in options");
     return {std::move(a)};

@@ -13,7 +13,7 @@ namespace {
 
 using nlohmann::json;
 
-json project_row(const disclosure::visible_workshop& of, const plan_project& one) {
+json project_row(const disclosure::visible_workshop& of, const plan_project& one, const std::string& money) {
     json row{{"item", one.item}, {"round", one.round}, {"id", one.id}, {"status", to_text(one.status())},
         {"timeline", timeline_json(one.timeline)}};
     for (const auto& [name, answer] : {std::pair{"what", &one.what}, {"lead", &one.lead}, {"step", &one.step}}) {
@@ -30,22 +30,26 @@ json project_row(const disclosure::visible_workshop& of, const plan_project& one
     if (one.adopted_by) row["adopted_by"] = *one.adopted_by;
     if (one.cost) row["cost"]["above"] = exact_json(one.cost->above);
     if (one.cost && one.cost->upto) row["cost"]["upto"] = exact_json(*one.cost->upto);
+    if (const auto& funding = one.funding; funding && one.is_chosen) {
+        row["funding"] = {{"amount", exact_json(funding->amount)}, {"money", funding->money}};
+        if (funding->money != money) row["funding"]["in_other_currency"] = true;
+    }
     if (one.spent) row["spent"] = *one.spent;
     if (one.edit_base) row["base"] = *one.edit_base;
     return row;
 }
 
-void add_project_rows(const disclosure::visible_workshop& of, const plan_objective& objective,
-    const std::function<bool(const plan_project&)>& is_selected, json& rows) {
+void add_project_rows(
+    const disclosure::visible_workshop& of, const plan_objective& objective, const std::string& money, json& rows) {
     const local_text text = of.with_translations(objective.text);
     for (const plan_project& one : objective.projects) {
         const auto round = of.find(one.item, one.round);
         if (one.is_void || !round || round->status() != item_status::closed) continue;
-        json row = project_row(of, one);
+        json row = project_row(of, one, money);
         row["objective"] = std::string(text.in(""));
         for (const auto& [lang, words] : text.by_language)
             if (!lang.empty()) row["translations"]["objective"][lang] = words;
-        row["selected"] = is_selected(one);
+        row["selected"] = one.is_planned;
         if (!round->is_revealed()) row["unrevealed"] = true;
         rows.push_back(std::move(row));
     }
@@ -56,12 +60,7 @@ void add_project_rows(const disclosure::visible_workshop& of, const plan_objecti
 std::string project_list(const disclosure::visible_workshop& of) {
     const strategy_plan plan = of.plan();
     json rows = json::array();
-    for (const plan_objective& objective : plan.objectives)
-        add_project_rows(
-            of, objective, [&](const plan_project& one) { return one.is_chosen || !plan.has_chosen; }, rows);
-    for (const plan_objective& priority : plan.not_adopted)
-        add_project_rows(
-            of, priority, [](const plan_project& /*one*/) { return false; }, rows);
+    for_each_priority(plan, [&](const plan_objective& priority) { add_project_rows(of, priority, plan.money, rows); });
     if (rows.empty()) return {};
     return json{{"languages", of.heading().languages}, {"money", plan.money}, {"projects", std::move(rows)}}.dump();
 }

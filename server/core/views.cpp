@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include <sawt/role.hpp>
+
 namespace sawt::core {
 
 namespace {
@@ -13,7 +15,10 @@ using nlohmann::json;
 
 json lines_view(const std::vector<swot_line>& lines) {
     json all = json::array();
-    for (const swot_line& line : lines) all.push_back({{"id", line.id}, {"text", to_json(line.text)}});
+    for (const swot_line& line : lines) {
+        all.push_back({{"id", line.id}, {"text", to_json(line.text)}});
+        if (line.is_prompt) all.back()["prompt"] = true;
+    }
     return all;
 }
 
@@ -38,6 +43,10 @@ json round_view(const visible_round& round) {
     if (summary.was_seen) view["seen"] = true;
     if (!summary.annulled.empty()) view["void"] = to_json(summary.annulled);
     for (const auto& [option, why] : summary.annulled_options) view["void_options"][option] = to_json(why);
+    if (round.status() == item_status::closed && !is_participant(round.reader()))
+        view["basis"] = to_text(round.basis());
+    for (const notice& one : round.notices()) view["notices"].push_back(to_json(one));
+    for (const auto& [project, id] : round.projects_voted_on()) view["voted_on"][project] = id;
     return view;
 }
 
@@ -70,6 +79,8 @@ void add_vote_settings(const disclosure::vote_settings& vote, json& view) {
     if (!vote.in_favour.empty()) view["in_favour"] = vote.in_favour;
     if (vote.is_implied_motion) view["implied_motion"] = true;
     if (vote.priorities) view["priorities"] = *vote.priorities;
+    if (vote.assumed_role) view["assumed_role"] = to_text(*vote.assumed_role);
+    for (const item_role role : vote.possible_roles) view["roles"].push_back(to_text(role));
     if (vote.runoff_of) view["runoff_of"] = {{"item", vote.runoff_of->item}, {"round", vote.runoff_of->round}};
     if (const option_source* basis = vote.based_on)
         view["based_on"] = {{"item", basis->item}, {"round", basis->round}, {"options", basis->options}};
@@ -179,6 +190,7 @@ json item_view(const visible_item& it) {
         view["speaker_note"] = to_json(*content.speaker_note);
     if (content.outdated != nullptr && !content.outdated->empty()) view["outdated"] = outdated_json(*content.outdated);
     if (content.originals != nullptr && !content.originals->empty()) view["originals"] = *content.originals;
+    if (content.role) view["role"] = to_text(*content.role);
     if (content.image) view["image"] = to_json(*content.image);
     if (!content.deck.empty()) view["deck"] = content.deck;
     if (content.questions != 0) view["questions"] = content.questions;
@@ -264,6 +276,7 @@ json head_view(const visible_workshop& of) {
     if (!head.look.empty()) view["branding"] = to_json(head.look);
     if (head.rules.self_paced) view["self_paced"] = true;
     if (head.rules.cards) view["admission"] = "cards";
+    if (head.head_count > 0) view["head_count"] = head.head_count;
     if (head.is_archived) view["archived"] = true;
     if (head.paper != nullptr && !head.paper->empty()) view["letterhead"] = to_json(*head.paper);
     if (head.outdated != nullptr && !head.outdated->empty()) view["outdated"] = outdated_json(*head.outdated);

@@ -2,6 +2,7 @@
 
 #include <sawt/purpose.hpp>
 #include <sawt/verdict.hpp>
+#include <sawt/role.hpp>
 
 #include <algorithm>
 
@@ -48,7 +49,7 @@ item_content visible_item::content() const {
     const item& plan = item_->plan;
     return {plan.kind, plan.title, plan.note, is_staff(who_) ? &plan.speaker_note : nullptr, plan.image, plan.deck,
         plan.questions, plan.lines, is_staff(who_) ? &plan.outdated : nullptr,
-        is_staff(who_) ? &plan.originals : nullptr};
+        is_staff(who_) ? &plan.originals : nullptr, plan.role};
 }
 
 bool visible_item::is_current() const {
@@ -106,6 +107,8 @@ vote_settings visible_item::settings() const {
     if (is_staff(who_)) {
         if (plan.based_on) vote.based_on = &*plan.based_on;
         vote.carries = plan.carries;
+        if (!plan.role) vote.assumed_role = role_of(*state_, *item_);
+        vote.possible_roles = possible_roles(plan);
         vote.covered = &plan.covered;
     }
     return vote;

@@ -18,6 +18,7 @@ struct item_content {
     const swot_board& lines;
     const outdated_texts* outdated = nullptr;       // staff only
     const original_languages* originals = nullptr;  // staff only
+    std::optional<item_role> role{};
 };
 
 // The members are those of `item` and `item_state`.
@@ -43,6 +44,8 @@ struct vote_settings {
     chart_layout layout{};
     std::optional<round_ref> runoff_of{};
     const option_source* based_on = nullptr;  // staff only
+    std::optional<item_role> assumed_role{};  // staff only; of a vote without a recorded role
+    std::vector<item_role> possible_roles{};  // staff only
 };
 
 struct visible_option {

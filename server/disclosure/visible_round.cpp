@@ -81,6 +81,20 @@ std::vector<std::pair<std::string, std::string>> visible_round::edited_wordings(
     return item_->wordings_edited_since(*round_);
 }
 
+std::vector<notice> visible_round::notices() const {
+    return notices_of(*state_, *item_, *round_, is_staff(who_) ? notice_audience::staff : notice_audience::room);
+}
+
+std::map<std::string, std::uint64_t> visible_round::projects_voted_on() const {
+    std::map<std::string, std::uint64_t> all;
+    if (!is_by_tables(item_->plan) || round_->status != item_status::open) return all;
+    const std::string prefix = item_id() + "/" + std::to_string(number()) + "/";
+    for (const auto& other : state_->items())
+        for (const auto& [key, project] : other->carried)
+            if (key.starts_with(prefix) && other->has_ballots()) all[key.substr(prefix.size())] = project.id;
+    return all;
+}
+
 bool visible_round::shows_results() const { return sees_results(who_, *item_, *round_); }
 
 visible_tally visible_round::tally(const result_finder& results) const {

@@ -5,6 +5,8 @@
 #include "server/disclosure/shown_result.hpp"
 
 #include <sawt/workshop.hpp>
+#include <sawt/notice.hpp>
+#include <sawt/participation.hpp>
 
 #include <map>
 #include <memory>
@@ -66,6 +68,11 @@ public:
     entry_number opened() const { return round_->opened; }
     bool is_revealed() const { return round_->revealed; }
     std::uint64_t voters() const { return state_->could_vote(*item_, *round_).all; }
+    turnout_basis basis() const { return turnout_of(*state_, *item_, *round_).basis; }
+    std::vector<notice> notices() const;
+
+    // The ids of the working groups' projects that the room has voted on, such as "3-1", each with the group's own id.
+    std::map<std::string, std::uint64_t> projects_voted_on() const;
     round_summary summary() const;
 
     bool shows_results() const;

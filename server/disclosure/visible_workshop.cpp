@@ -77,6 +77,7 @@ workshop_heading visible_workshop::heading() const {
         heading.outdated = &plan.outdated;
         heading.originals = &plan.originals;
         heading.translations = &plan.translations;
+        heading.head_count = plan.head_count;
     }
     return heading;
 }
@@ -121,6 +122,7 @@ visible_turnout visible_workshop::turnout(const presence& here) const {
     if (!is_presenter(who_)) return turnout;
     if (state_->has_cards()) turnout.cards = &state_->cards().totals();
     turnout.last_ballot_ms = here.last_ballot_ms;
+    if (const std::uint64_t people = attendance_of(*state_).recorded; people != turnout.voters) turnout.people = people;
     if (!is_staff(who_)) return turnout;
     turnout.details = &here;
     turnout.groups = turnout_by_group(*state_, vote, here);
@@ -204,7 +206,9 @@ std::optional<plan_heading> visible_workshop::published_plan() const {
     for (const auto& it : state_->items())
         for (const vote_round& round : it->rounds)
             if (round.opened != 0 && (held == 0 || round.opened_at < held)) held = round.opened_at;
-    return plan_heading{state_->plan().paper, held, state_->voters(), &state_->plan().translations};
+    workshop_attendance attendance = attendance_of(*state_);
+    attendance.by_group.clear();  // small groups are not merged in it
+    return plan_heading{state_->plan().paper, held, std::move(attendance), &state_->plan().translations};
 }
 
 }  // namespace sawt::disclosure

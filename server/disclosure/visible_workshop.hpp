@@ -8,6 +8,8 @@
 #include "server/disclosure/presence.hpp"
 #include "server/disclosure/visible_item.hpp"
 
+#include <sawt/participation.hpp>
+
 namespace sawt {
 struct strategy_plan;
 }
@@ -31,6 +33,7 @@ struct workshop_heading {
     const outdated_texts* outdated = nullptr;  // staff only
     const original_languages* originals = nullptr;    // staff only
     const text_translations* translations = nullptr;  // staff only
+    std::uint64_t head_count = 0;                     // staff only
 };
 
 // The members are those of stage_state.
@@ -79,11 +82,12 @@ struct visible_turnout {
     std::string_view item;   // "" if no vote is on the projector
     bool is_saving = true;
     bool is_locked = false;
-    const card_totals* cards = nullptr;    // presenters only
-    std::int64_t last_ballot_ms = 0;       // presenters only
-    std::optional<std::int64_t> shown_ms;  // projector and watchers only
-    const presence* details = nullptr;     // staff only
-    std::vector<group_turnout> groups;     // staff only
+    const card_totals* cards = nullptr;     // presenters only
+    std::int64_t last_ballot_ms = 0;        // presenters only
+    std::optional<std::int64_t> shown_ms;   // projector and watchers only
+    const presence* details = nullptr;      // staff only
+    std::vector<group_turnout> groups;      // staff only
+    std::optional<std::uint64_t> people{};  // presenters only; the recorded attendance, if it is not `voters`
 };
 
 // Never with its author.
@@ -98,7 +102,7 @@ struct visible_question {
 struct plan_heading {
     const letterhead& paper;
     utc_seconds held = 0;  // when the first vote opened; 0 if none has
-    std::uint64_t voters = 0;
+    workshop_attendance attendance;
     const text_translations* translations = nullptr;  // only to look up the texts that the plan shows
 };
 

@@ -1,11 +1,12 @@
 #include "server/downloads/downloads.hpp"
 
-#include "server/export/comparison.hpp"
-#include "server/export/csv.hpp"
+#include "server/export/content/comparison.hpp"
+#include "server/export/plain_text/csv.hpp"
 #include "server/export/docx/document.hpp"
 #include "server/export/pptx/presentation.hpp"
-#include "server/export/read_me.hpp"
+#include "server/export/plain_text/read_me.hpp"
 #include "server/export/html/report.hpp"
+#include "server/export/html/strategy_html.hpp"
 #include "server/downloads/workbook_file.hpp"
 #include "server/downloads/zip_archive.hpp"
 #include "server/downloads/image_export.hpp"
@@ -27,20 +28,23 @@ namespace sawt::hall {
 
 namespace {
 
+constexpr std::string_view word_type = "application/vnd.openxmlformats-officedocument.wordprocessingml.document";
+
 constexpr std::array kinds{
     download_kind{download_format::jsonl, "jsonl", "log.jsonl", ".jsonl", "application/jsonl; charset=utf-8"},
     download_kind{download_format::csv, "csv", "log.csv", ".csv", "text/csv; charset=utf-8"},
     download_kind{download_format::xlsx, "xlsx", "log.xlsx", ".xlsx",
         "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"},
     download_kind{download_format::report, "report", "report.html", ".html", "text/html; charset=utf-8"},
-    download_kind{download_format::plan, "plan", "plan.docx", "-plan.docx",
-        "application/vnd.openxmlformats-officedocument.wordprocessingml.document"},
+    download_kind{download_format::plan, "plan", "plan.docx", "-plan.docx", word_type},
     download_kind{download_format::hand_over, "hand-over", "hand-over.zip", ".zip", "application/zip"},
     download_kind{download_format::agenda, "agenda", "agenda.json", "-agenda.json", "application/json; charset=utf-8"},
     download_kind{download_format::comparison, "comparison", "comparison.json", "-comparison.json",
         "application/json; charset=utf-8"},
     download_kind{download_format::slides, "slides", "slides.pptx", "-slides.pptx",
         "application/vnd.openxmlformats-officedocument.presentationml.presentation"},
+    download_kind{download_format::minutes, "minutes", "minutes.docx", "-minutes.docx", word_type},
+    download_kind{download_format::strategy, "strategy", "strategy.docx", "-strategy.docx", word_type},
 };
 
 utc_seconds seconds_now() {
@@ -132,7 +136,18 @@ std::string plan_html(const exporting::minutes& told, std::string_view language)
     return exporting::strategy_file(in, plan, font_faces()).html;
 }
 
-// The strategy as a Word file, or the results as a PowerPoint file.
+bool is_office_document(download_format format) {
+    return format == download_format::plan || format == download_format::minutes ||
+        format == download_format::strategy || format == download_format::slides;
+}
+
+exporting::content::document_kind document_kind_of(const exporting::minutes& told, download_format format) {
+    using exporting::content::document_kind;
+    if (format == download_format::plan) return exporting::content::default_document(told);
+    return format == download_format::minutes ? document_kind::minutes : document_kind::strategy;
+}
+
+// The minutes or the strategy as a Word file, or the results as a PowerPoint file.
 boost::system::result<platform::file> make_document(
     const exporting::minutes& told, download_format format, std::string_view language) {
     const exporting::voice in(exporting::report_language(told.plan, language), told.plan.languages,
@@ -141,7 +156,7 @@ boost::system::result<platform::file> make_document(
     if (!archive) return archive.error();
     const exporting::ooxml::package package = format == download_format::slides
         ? exporting::results_presentation(in, told)
-        : exporting::word_document(in, exporting::strategy_of(in, told));
+        : exporting::word_document(in, exporting::strategy_of(in, told, document_kind_of(told, format)));
     for (const auto& [name, content] : package.parts) archive->add(name, content);
     for (const auto& [name, parts] : package.workbooks) {
         auto workbook = zip_archive::make(told.until);
@@ -195,6 +210,11 @@ boost::system::result<platform::file> make_hand_over(
         const auto plan = make_document(told, download_format::plan, language);
         if (!plan) return plan.error();
         archive->add_stored(folder + "plan-" + language + ".docx", *plan);
+        if (!told.strategy.plan.objectives.empty()) {
+            const auto minutes = make_document(told, download_format::minutes, language);
+            if (!minutes) return minutes.error();
+            archive->add_stored(folder + "minutes-" + language + ".docx", *minutes);
+        }
         const auto slides = make_document(told, download_format::slides, language);
         if (!slides) return slides.error();
         archive->add_stored(folder + "slides-" + language + ".pptx", *slides);
@@ -219,8 +239,7 @@ boost::system::result<platform::file> make_illustrated(
     auto told = minutes_with_images(entries);
     if (!told) return told.error();
     if (on.as_adopted) exporting::omit_progress(told->strategy);
-    if (format == download_format::plan || format == download_format::slides)
-        return make_document(*told, format, on.language);
+    if (is_office_document(format)) return make_document(*told, format, on.language);
     if (format == download_format::hand_over) return make_hand_over(entries, *told, on.signer);
     auto file = platform::file::scratch();
     if (!file) return file.error();
@@ -233,8 +252,7 @@ boost::system::result<platform::file> make_file(
     const entry_pass& entries, download_format format, const download_terms& on) {
     const exporting::chronicle& folded = entries.folded;
     if (format == download_format::xlsx) return make_workbook(entries, on.language);
-    if (format == download_format::report || format == download_format::plan || format == download_format::slides ||
-        format == download_format::hand_over)
+    if (format == download_format::report || is_office_document(format) || format == download_format::hand_over)
         return make_illustrated(entries, format, on);
     auto file = platform::file::scratch();
     if (!file) return file.error();
@@ -263,6 +281,8 @@ int replay_share(download_format format) {
         case download_format::jsonl: return 80;
         case download_format::report:
         case download_format::plan:
+        case download_format::minutes:
+        case download_format::strategy:
         case download_format::slides:
         case download_format::comparison:
         case download_format::agenda: break;

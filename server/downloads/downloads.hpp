@@ -20,8 +20,21 @@
 namespace sawt::hall {
 
 // `hand_over` is one archive with all the others, of one and the same moment, the signed checkpoint and the page that
-// checks. `comparison` has the results that the page which compares workshops needs if it lacks the library.
-enum class download_format : std::uint8_t { jsonl, csv, xlsx, report, plan, hand_over, agenda, comparison, slides };
+// checks. `plan` is the strategy with the meeting's other decisions, or the minutes if there is no strategy.
+// `comparison` has the results that the page which compares workshops needs if it lacks the library.
+enum class download_format : std::uint8_t {
+    jsonl,
+    csv,
+    xlsx,
+    report,
+    plan,
+    hand_over,
+    agenda,
+    comparison,
+    slides,
+    minutes,
+    strategy
+};
 
 struct download_kind {
     download_format format;

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "server/downloads/zip_archive.hpp"
-#include "server/export/minutes.hpp"
+#include "server/export/content/minutes.hpp"
 #include "server/log/blob_store.hpp"
 
 namespace sawt::hall {

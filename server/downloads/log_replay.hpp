@@ -2,7 +2,7 @@
 #pragma once
 
 #include "server/downloads/progress.hpp"
-#include "server/export/chronicle.hpp"
+#include "server/export/content/chronicle.hpp"
 #include "server/log/event_log.hpp"
 
 namespace sawt::hall {

@@ -1,6 +1,6 @@
 // Pabulib (pabulib.org), for participatory budgets: the tables META, PROJECTS and VOTES, each with a row of column
 // names, and with semicolons between the cells.
-#include "server/export/csv.hpp"
+#include "server/export/plain_text/csv.hpp"
 #include "server/formats/ballot_format.hpp"
 #include "server/formats/csv_reader.hpp"
 #include "server/formats/reading.hpp"

@@ -1,6 +1,6 @@
 #include "server/hall/plan_pages.hpp"
 
-#include "server/export/plan_progress.hpp"
+#include "server/export/content/plan_progress.hpp"
 #include "server/platform/clock.hpp"
 
 #include <algorithm>
@@ -35,7 +35,7 @@ std::optional<exporting::report> plan_pages::page(
         std::chrono::floor<std::chrono::seconds>(std::chrono::system_clock::now().time_since_epoch()).count();
     if (std::string day = exporting::local_day(says, now); last.entry != of.last_entry() || last.day != day) {
         const exporting::strategy_record record{head.code, head.title, head.is_sample, published->paper,
-            published->held, published->voters, of.plan(), head.look, head.rules.cards, first_language, now};
+            published->held, published->attendance, of.plan(), head.look, head.rules.cards, first_language, now};
         const exporting::strategy told = exporting::public_strategy(says, record, version);
         last = {of.last_entry(), exporting::strategy_page(says, told, plan_fonts), std::move(day)};
     }

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "server/disclosure/visible_workshop.hpp"
-#include "server/export/strategy.hpp"
+#include "server/export/html/strategy_html.hpp"
 
 #include <sawt/languages.hpp>
 

@@ -2,11 +2,13 @@
 
 #include <algorithm>
 
+#include <sawt/participation.hpp>
+
 namespace sawt::hall {
 
 workshop_activity activity_of(const workshop& state) {
     workshop_activity all;
-    all.participants = state.voters();
+    all.participants = attendance_of(state).people;
     for (const auto& it : state.items())
         for (const vote_round& round : it->rounds) {
             all.has_open_vote = all.has_open_vote || round.status == item_status::open;

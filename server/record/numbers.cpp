@@ -26,6 +26,15 @@ decimal rounded(const rational& value, unsigned places) {
     return shown;
 }
 
+// A share in per cent, rounded. One that equals the threshold does not exceed it, so it is rounded down.
+rational percent_label(const rational& share, unsigned places, const std::optional<rational>& threshold) {
+    whole_number unit = 1;
+    for (unsigned i = 0; i < places; ++i) unit *= 10;
+    const rational scaled = abs(share) * 100 * unit + (share == threshold ? rational(0) : rational(1, 2));
+    const whole_number steps = numerator(scaled) / denominator(scaled);
+    return {share < 0 ? whole_number(-steps) : steps, unit};
+}
+
 // Every number that people give or count is far coarser than this.
 constexpr unsigned places_max = 24;
 
@@ -59,10 +68,28 @@ unsigned decimals_to_distinguish(std::vector<rational> values) {
     return places;
 }
 
-decimal to_percent(const rational& share) {
+unsigned percent_decimals(const percent_context& context) {
+    constexpr unsigned most = 4;
+    const std::set<rational> shares(context.others.begin(), context.others.end());
+    const auto is_clear = [&](unsigned places) {
+        std::set<rational> labels;
+        for (const rational& share : shares) {
+            const rational label = percent_label(share, places, context.threshold) / 100;
+            const auto& limit = context.threshold;
+            if (limit && share != *limit && (label == *limit || (label > *limit) != (share > *limit))) return false;
+            labels.insert(label);
+        }
+        return labels.size() == shares.size();
+    };
+    unsigned places = 0;
+    while (places < most && !is_clear(places)) ++places;
+    return places;
+}
+
+decimal to_percent(const rational& share, const percent_context& context) {
     const rational percent = share * 100;
-    for (unsigned places = 0; places < places_max; ++places) {
-        decimal shown = rounded(percent, places);
+    for (unsigned places = percent_decimals(context); places < places_max; ++places) {
+        decimal shown = rounded(percent_label(share, places, context.threshold), places);
         const bool is_landmark =
             shown.part.empty() && (shown.whole == "0" || shown.whole == "50" || shown.whole == "100");
         if (!is_landmark || percent == 0 || percent == 50 || percent == 100) return shown;
@@ -70,28 +97,32 @@ decimal to_percent(const rational& share) {
     return rounded(percent, places_max);
 }
 
-std::vector<decimal> to_percents(std::span<const std::optional<rational>> scores, const rational& base) {
-    std::vector<rational> exact;
-    rational total;
-    for (const auto& score : scores) {
-        exact.push_back(base > 0 && score ? rational(*score * 100 / base) : rational());
-        total += exact.back();
-    }
-    std::vector<decimal> shown;
-    whole_number sum = 0;
+decimal to_percent(const rational& share) { return to_percent(share, {}); }
+
+std::vector<decimal> to_percents(
+    std::span<const std::optional<rational>> scores, const rational& base, const std::optional<rational>& threshold) {
+    std::vector<rational> shares;
+    rational total, sum;
     bool is_honest = true;
-    for (const rational& share : exact) {
-        shown.push_back(rounded(share, 0));
-        const decimal& last = shown.back();
-        sum += (last.negative ? -1 : 1) * whole_number(last.whole);
-        is_honest = is_honest && (last.whole != "0" || share == 0) && (last.whole != "100" || share == 100);
+    for (const auto& score : scores) {
+        const rational& share = shares.emplace_back(base > 0 && score ? rational(*score / base) : rational());
+        const rational label = percent_label(share, 0, threshold);
+        total += share;
+        sum += label;
+        is_honest = is_honest && (label != 0 || share == 0) && (label != 100 || share == 1);
     }
-    if ((total != 100 || sum == 100) && is_honest) return shown;
-    for (std::size_t i = 0; i < exact.size(); ++i) {
-        shown[i] = rounded(exact[i], 1);
-        if (shown[i].part.empty()) shown[i].part = "0";
+    const unsigned least = (total != 1 || sum == 100) && is_honest ? 0 : 1;
+    const unsigned places = std::max(least, percent_decimals({shares, threshold}));
+    std::vector<decimal> shown;
+    for (const rational& share : shares) {
+        shown.push_back(rounded(percent_label(share, places, threshold), places));
+        shown.back().part.resize(places, '0');
     }
     return shown;
+}
+
+std::vector<decimal> to_percents(std::span<const std::optional<rational>> scores, const rational& base) {
+    return to_percents(scores, base, std::nullopt);
 }
 
 std::string in_digits(std::string_view text, const number_style& style) {

@@ -3,6 +3,8 @@
 #include "server/core/decide.hpp"
 #include "server/disclosure/rules.hpp"
 
+#include <sawt/participation.hpp>
+
 #include <algorithm>
 
 namespace sawt::room {
@@ -16,6 +18,15 @@ core::receipt question_of(const event& asked) {
     if (const auto* cast = std::get_if<ballot_cast>(&asked)) return {cast->id, cast->item, cast->round, 0, {}};
     if (const auto* done = std::get_if<act>(&asked)) return {done->id, done->item, 0, 0, {}};
     return {};
+}
+
+// Without an attendance in the log, all who joined could vote. That would count each use of the tablet.
+std::optional<attendance> without_tablet_repeats(const workshop& state, const item_state& vote) {
+    if (state.tablet_voters().empty()) return std::nullopt;
+    workshop_attendance recorded = attendance_of(state);
+    std::erase_if(recorded.by_group, [](const auto& one) { return one.second == 0; });
+    if (vote.plan.ballots == secrecy::secret || state.plan().groups.empty()) recorded.by_group.clear();
+    return attendance{recorded.recorded, std::move(recorded.by_group)};
 }
 
 }  // namespace
@@ -332,16 +343,21 @@ std::optional<attendance> member_registry::heads_in(const item_state& it) {
     if (is_by_tables(it.plan)) return std::nullopt;
     const vote_round& round = it.now();
     const core::round_id closing{it.plan.id, round.number};
-    if ((here_.connected == 0 && !others_.have_voters()) || !others_.watch(closing)) return std::nullopt;
+    if ((here_.connected == 0 && !others_.have_voters()) || !others_.watch(closing))
+        return without_tablet_repeats(state_, it);
     attendance heads;
     for (const auto& [group, ballots] : round.voted) heads.by_group[group] = ballots;
     if (watch() == &it) {
         for (const auto& [group, missing] : here_.missing_by_group)
             if (missing > 0) heads.by_group[group] += missing;
+        // A tablet that waits for its next user is nobody.
+        for (const auto& [participant, here] : connected_)
+            if (here.missing && members_.at(here.sockets.front()).on_tablet) --heads.by_group[group_id(here.group)];
+        std::erase_if(heads.by_group, [](const auto& one) { return one.second == 0; });
     } else {
         std::unordered_set<core::pseudonym, key_hash> seen;
         for (auto& [id, who] : members_)
-            if (who.as == role::voter && !who.visiting && seen.insert(who.participant).second &&
+            if (who.as == role::voter && !who.visiting && !who.on_tablet && seen.insert(who.participant).second &&
                 is_awaited(who.participant, who.group) && !has_voted(who, it))
                 ++heads.by_group[group_of(who)];
     }

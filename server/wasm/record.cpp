@@ -6,6 +6,7 @@
 #include <sawt/audit.hpp>
 #include <sawt/log_file_reader.hpp>
 #include <sawt/plan.hpp>
+#include <sawt/participation.hpp>
 
 #include <nlohmann/json.hpp>
 
@@ -134,7 +135,7 @@ SAWT_PAGE("finish") const char* finish() {
     if (const reset_record& resets = state.resets(); resets.last != 0)
         told["reset"] = {{"entry", resets.last}, {"ballots", resets.ballots}};
     told["created"] = state.created_at();
-    told["voters"] = state.voters();
+    told["voters"] = sawt::attendance_of(state).people;
     told["workshop"] = core::workshop_view({state, disclosure::audience::organiser});
     return answer_with(told);
 }

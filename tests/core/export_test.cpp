@@ -1,4 +1,4 @@
-#include "server/export/csv.hpp"
+#include "server/export/plain_text/csv.hpp"
 #include "tests/catch.hpp"
 #include "tests/core/running.hpp"
 

@@ -1,7 +1,7 @@
 // A rule may bring any number. Whatever it is, it is either refused with a sentence, or the vote is counted, shown and
 // taken home: once a budget of 400 digits ended the server, and a threshold of 17 the report.
 #include "server/disclosure/shown_result.hpp"
-#include "server/export/csv.hpp"
+#include "server/export/plain_text/csv.hpp"
 #include "server/export/html/report.hpp"
 #include "tests/catch.hpp"
 #include "tests/core/running.hpp"

@@ -1,12 +1,13 @@
 // What organisers take home says what the wall said: the minutes, from which report and sheets are made, against the
 // wall's own view.
-#include "server/export/minutes.hpp"
+#include "server/export/content/minutes.hpp"
 
 #include "server/core/views.hpp"
-#include "server/export/log_table.hpp"
-#include "server/export/sheet_text.hpp"
+#include "server/export/content/log_table.hpp"
+#include "server/export/content/sheet_text.hpp"
 #include "tests/catch.hpp"
 #include "tests/core/every_kind.hpp"
+#include "server/export/content/notice_text.hpp"
 
 #include <map>
 #include <set>
@@ -168,7 +169,8 @@ TEST_CASE("the minutes know when and by whom a round was opened and closed, and 
         const minutes told = minutes_of(chronicle_of(w));
         CHECK_FALSE(told.decisions[0].closed);
         CHECK(told.decisions[0].opened->entry == 7);
-        CHECK(told.decisions[0].times_opened == 2);
+        REQUIRE(told.decisions[0].notices.size() == 1);
+        CHECK(told.decisions[0].notices[0].kind == "reopened");
     }
     act ends;
     ends.what = deed::close;
@@ -214,9 +216,10 @@ TEST_CASE("a wording that changed while people voted is told with the old one, t
     amends.text = local_text{{{"", "B, and more"}}};
     REQUIRE_FALSE(w.does(amends).refused);
     const minutes all = minutes_of(chronicle_of(w));
-    REQUIRE(all.decisions[0].amended.size() == 1);
-    CHECK(amendment_text(voice("en", {}, false), all.decisions[0].amended.front()) ==
-        "Edited after 2 people had voted: “\u2068ب\u2069” became “\u2068B, and more\u2069”");
+    const auto details =
+        content::notice_texts(voice("en", {}, false), all.decisions[0].notices, notice_prominence::details);
+    REQUIRE_FALSE(details.empty());
+    CHECK(details.front() == "Edited after 2 people had voted: “\u2068ب\u2069” became “\u2068B, and more\u2069”.");
 }
 
 TEST_CASE("the meeting lasts from the first opening to the last close, whatever is edited before or after") {

@@ -131,20 +131,18 @@ TEST_CASE("what is void is struck through in the report, with the reason, and st
     CHECK(html.find("</span> <bdi>أولويات</bdi></h2>") != std::string::npos);
     CHECK(html.find("<s><bdi>ب</bdi></s>") != std::string::npos);
     CHECK(html.find("<s><bdi>=أ</bdi></s>") == std::string::npos);
-    CHECK(
-        html.find("<p class=\"void\" data-void=\"b\">“<bdi>ب</bdi>” was annulled: <bdi>&lt;withdrawn&gt;</bdi></p>") !=
+    CHECK(html.find("data-void=\"b\">“<bdi>ب</bdi>” was annulled: <bdi>&lt;withdrawn&gt;</bdi></p>") !=
         std::string::npos);
     CHECK(html.find("data-void=\"round\"") == std::string::npos);
 
     w.annuls("priorities", "guests voted");
     html = sheet("en");
     CHECK(html.find("</span> <s><bdi>أولويات</bdi></s></h2>") != std::string::npos);
-    CHECK(html.find("<p class=\"void\" data-void=\"round\">This round was annulled: <bdi>guests voted</bdi></p>") !=
-        std::string::npos);
+    CHECK(html.find("data-void=\"round\">This round was annulled: <bdi>guests voted</bdi></p>") != std::string::npos);
     CHECK(html.find("Annulled") != std::string::npos);  // among the facilitator's steps
     CHECK(sheet("ar").find("أُلغيت هذه الجولة: <bdi>guests voted</bdi>") != std::string::npos);
-    CHECK(report_on(w, "en").html.find("Result annulled: <bdi>guests voted</bdi></th>") !=
-        std::string::npos);  // the first page, too
+    const std::string report = report_on(w, "en").html;
+    CHECK(report.find("This round was annulled: <bdi>guests voted</bdi>") < report.find("</header>"));
 
     for (const std::optional<std::string>& option : {std::optional<std::string>("b"), std::optional<std::string>()}) {
         act done;

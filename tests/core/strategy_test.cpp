@@ -1,9 +1,10 @@
 // The strategy on paper: what people read, in each language and each way it is drawn.
 #include "server/export/docx/document.hpp"
 #include "server/export/html.hpp"
-#include "server/export/strategy.hpp"
+#include "server/export/content/strategy.hpp"
 #include "tests/catch.hpp"
 #include "tests/core/running.hpp"
+#include "server/export/html/strategy_html.hpp"
 
 #include <nlohmann/json.hpp>
 

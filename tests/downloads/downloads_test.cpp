@@ -2,9 +2,14 @@
 #include "server/downloads/workbook_file.hpp"
 #include "server/downloads/zip_archive.hpp"
 #include "server/downloads/zip_reader.hpp"
-#include "server/export/csv.hpp"
+#include "server/export/plain_text/csv.hpp"
 #include "tests/catch.hpp"
 #include "tests/core/running.hpp"
+#include "server/export/docx/document.hpp"
+#include "server/export/html/strategy_html.hpp"
+#include "server/export/plain_text/read_me.hpp"
+#include "server/export/plain_text/recount_notices.hpp"
+#include "server/export/pptx/presentation.hpp"
 
 #include <sstream>
 
@@ -48,7 +53,7 @@ struct voted_workshop {
     tests::running workshop;
     exporting::chronicle folded;
 
-    voted_workshop() {
+    explicit voted_workshop(const std::string& agenda = tests::small_plan) : workshop(agenda) {
         workshop.acts(deed::open, "priorities");
         for (int i = 0; i < 5; ++i) workshop.votes("v" + std::to_string(i), R"({"points":{"a":3}})");
         workshop.acts(deed::close, "priorities");
@@ -93,6 +98,58 @@ TEST_CASE("a ZIP archive reads back whole, with and without ZIP64, from a file a
     CHECK((member_of(zip, "file", is_seekable) == long_text));
     CHECK((member_of(zip, "stored", is_seekable) == long_text));
     CHECK((member_of(zip, "joined", is_seekable) == "first" + long_text + long_text));
+}
+
+TEST_CASE("every document prints a notice of a kind that it does not know, and only the annexes have history") {
+    using exporting::content::document_kind;
+    const voted_workshop voted(R"({"sawt":1,"title":"Day","languages":["en"],
+      "groups":[{"id":"tanneries","name":"Tanneries"}],"items":[
+      {"id":"priorities","kind":"vote","title":"Priorities","method":"dots","role":"priorities","decides":true,
+       "params":{"cap":3,"dots":5,"seats":1},"options":[{"id":"a","text":"A"},{"id":"b","text":"B"}]}]})");
+    const auto unknown = [](notice_prominence prominence, const char* text) {
+        return notice{"unknown-kind", prominence, "notice_annulled_round", {{"why", quotation{text}}}};
+    };
+    const std::vector notices{
+        unknown(notice_prominence::beside, "BESIDE"), unknown(notice_prominence::details, "DETAIL")};
+    exporting::minutes told = exporting::minutes_of(voted.folded);
+    REQUIRE(told.strategy.plan.item == "priorities");
+    for (exporting::decision& one : told.decisions)
+        if (one.plan.id == "priorities") one.notices = notices;
+    told.strategy.plan.notices = {{"priorities", {}, notices}};
+
+    const exporting::time_zone utc = [](utc_seconds) { return 0; };
+    const exporting::voice in("en", told.plan.languages, false);
+    const auto text_of = [](const exporting::ooxml::package& file) {
+        std::string all;
+        for (const auto& [name, content] : file.parts) all += content;
+        return all;
+    };
+    const auto word_file = [&](document_kind kind) {
+        return text_of(exporting::word_document(in, exporting::strategy_of(in, told, kind)));
+    };
+    const exporting::log_table table(voted.folded, told);
+    hall::workbook_file book(told, table, utc);
+    std::string csv, recount;
+    for (const std::string& line : voted.workshop.lines) csv += exporting::csv_line(table, line);
+    for (const std::string& line : exporting::plain_text::recount_notices(notices, "en")) recount += line;
+
+    const auto check = [](const char* output, const std::string& text, bool has_details) {
+        INFO(output);
+        CHECK(text.find("BESIDE") != std::string::npos);
+        CHECK((text.find("DETAIL") != std::string::npos) == has_details);
+    };
+    const std::string report = exporting::report_of(told, {"en", "", utc}).html;
+    check("report", report, true);
+    check("the report's first page", report.substr(0, report.find("</header>")), false);
+    check("minutes", word_file(document_kind::minutes), true);
+    check("strategy", word_file(document_kind::strategy), true);
+    check("combined", word_file(document_kind::combined), true);
+    check("slides", text_of(exporting::results_presentation(in, told)), false);
+    check("plan page", exporting::strategy_html(exporting::public_strategy(in, told.strategy, {})), false);
+    check("read-me", exporting::read_me(told, utc, false), false);
+    check("workbook", member_of(bytes_of(book.make("en")), "sharedStrings.xml"), true);
+    check("CSV", csv, true);
+    check("recount", recount, true);
 }
 
 TEST_CASE("the CSV columns and the sheets keep the order of release 0.2.0, so new ones can only be appended") {

@@ -3,10 +3,11 @@
 #include "server/downloads/downloads.hpp"
 #include "server/downloads/roster_store.hpp"
 #include "server/export/accent.hpp"
-#include "server/export/strategy.hpp"
+#include "server/export/content/strategy.hpp"
 #include "server/log/stored_images.hpp"
 #include "tests/catch.hpp"
 #include "tests/log/scratch.hpp"
+#include "server/export/html/strategy_html.hpp"
 
 #include <cmath>
 #include <fstream>

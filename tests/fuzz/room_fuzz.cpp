@@ -4,7 +4,7 @@
 // surveys, questions, categories, tie-breaks and progress. Whatever they do, everybody gets an answer that can be read,
 // a secret vote tells nothing, and the log leads a second reader to the same results.
 #include "server/core/views.hpp"
-#include "server/export/csv.hpp"
+#include "server/export/plain_text/csv.hpp"
 #include "server/export/docx/document.hpp"
 #include "server/export/html/report.hpp"
 #include "server/export/pptx/presentation.hpp"
@@ -263,6 +263,8 @@ private:
                     {"runoff_of", {{"item", item}}}};
             if (name == "add" || extras_.one_in(2)) asked["what"]["options"] = std::move(options);
         }
+        if (name == "chart" && item == "two")  // it shares the draw, so that the stored inputs keep their meaning
+            asked.update({{"do", "role"}, {"role", questions.size() % 2 == 0 ? "priorities" : "election"}});
         if (name == "chart")
             asked.update({{"item", item}, {"chart", extras_.one_of(std::array{"bars", "donut", "x"})}});
         if (name == "reset" && !extras_.one_in(3)) return;  // it renames the votes that later steps are about
@@ -389,7 +391,9 @@ private:
         for (const std::string& language : told.plan.languages) {
             must(!exporting::report_of(told, {language, {}, here}).html.empty(), "no report");
             const exporting::voice in(language, {}, false, here);
-            must(!exporting::word_document(in, exporting::strategy_of(in, told)).parts.empty(), "no plan");
+            for (const auto kind :
+                {exporting::content::document_kind::minutes, exporting::content::document_kind::combined})
+                must(!exporting::word_document(in, exporting::strategy_of(in, told, kind)).parts.empty(), "no plan");
             must(!exporting::results_presentation(in, told).parts.empty(), "no slides");
         }
         const exporting::log_table table(all, told);

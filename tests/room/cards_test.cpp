@@ -112,6 +112,24 @@ TEST_CASE("sockets, HTTP and the tablet refuse a missing, revoked or foreign car
     CHECK(send(room, phone(room, 50), {{"type", "ask"}, {"text", "Why?"}})["reason"] == "card-needed");
 }
 
+TEST_CASE("raised hands count for card holders who did not vote on a device, and for nobody else") {
+    meeting room;
+    const member_id first = room.claim(1, room.code(1));
+    room.claim(2, room.code(2));
+    room.claim(3, room.code(3));
+    room.step("open");
+    room.choose(first, "a");
+    const auto hands = [](const char* option, int count) {
+        return json{{"do", "hands"}, {"item", "v"}, {"option", option}, {"count", count}};
+    };
+    CHECK(command(room, room.desk, hands("b", 3))["detail"] == "hands-with-cards");
+    room.run(hands("b", 2));
+    CHECK(command(room, room.desk, hands("a", 1))["detail"] == "hands-with-cards");
+    room.step("close");
+    CHECK(room.round()["ballots"] == 3);
+    CHECK(room.round()["result"]["winners"] == json::array({"b"}));
+}
+
 TEST_CASE("2,000 clients without cards change no result and add no entry of their own") {
     meeting room;
     room.step("open");

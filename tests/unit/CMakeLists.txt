@@ -54,6 +54,7 @@ add_executable(unit_tests
   text_test.cpp
   workshop_agenda_test.cpp
   workshop_shift_test.cpp
+  wording_and_rounding_test.cpp
   workshop_test.cpp
   # The log's proof.
   audit_test.cpp

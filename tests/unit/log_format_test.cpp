@@ -27,7 +27,7 @@ audit_report audited_with_key(const lines_of_log& file) { return audited(file, {
 
 TEST_CASE("a signed log with content that this version does not know needs a newer version") {
     const std::string members =
-        GENERATE(as<std::string>{}, R"({"type":"format","version":7})", R"({"type":"format","version":4294967298})",
+        GENERATE(as<std::string>{}, R"({"type":"format","version":8})", R"({"type":"format","version":4294967298})",
             R"({"type":"question","text":"Why?"})", R"({"type":"thaw","by":"facilitator","slowly":true})",
             R"({"type":"add","by":"facilitator","what":{"id":"s","kind":"slide","title":"S","video":"a1"}})",
             R"({"type":"agenda","by":"facilitator","what":{"settings":{"cards":true}}})");
@@ -54,7 +54,7 @@ TEST_CASE("a newer version can be declared in the first entry") {
 }
 
 TEST_CASE("declaring a newer version does not hide a change to a signed log") {
-    const lines_of_log entries = with_entry(R"({"type":"format","version":7})");
+    const lines_of_log entries = with_entry(R"({"type":"format","version":8})");
 
     lines_of_log changed = downloaded(entries);
     changed[6].replace(changed[6].find("\"at\":\"2"), 7, "\"at\":\"3");
@@ -86,6 +86,10 @@ TEST_CASE("only events that use a new feature need a new version") {
     CHECK(log_format_for(command(deed::replace, R"({"batch":5})")) == 2);
     CHECK(log_format_for(command(deed::agenda, R"({"items":[{},{"batch":1}]})")) == 2);
     CHECK(log_format_for(command(deed::archive, "")) == 2);
+    CHECK(log_format_for(command(deed::role, "")) == 7);
+    CHECK(log_format_for(command(deed::add, R"({"id":"role","title":"role"})")) == 1);
+    CHECK(log_format_for(command(deed::add, R"({"role":"poll"})")) == 7);
+    CHECK(log_format_for(command(deed::agenda, R"({"head_count":45})")) == 7);
     CHECK(log_format_for(workshop_made{"482913", R"({"items":[{}]})"}) == 1);
     CHECK(log_format_for(workshop_made{"482913", R"({"items":[],"rehearsal_of":"111111"})"}) == 2);
 }

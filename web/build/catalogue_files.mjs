@@ -8,10 +8,16 @@ import { bookFor } from './words.mjs';
 
 /** The sections of each file. `stock` has the texts that the console puts into a workshop or prints on cards. */
 const PARTS = {
-  phone: ['core', 'swot', 'result', 'sheet', 'costs', ...ROOM_SECTIONS.filter((name) => name.startsWith('phone'))].join(
-    '+',
-  ),
-  stage: 'methods+core+result+swot+pages+phone/scores+sheet+pictures+wall+costs+plan+loose_ends+stage',
+  phone: [
+    'core',
+    'swot',
+    'result',
+    'sheet',
+    'notices',
+    'costs',
+    ...ROOM_SECTIONS.filter((name) => name.startsWith('phone')),
+  ].join('+'),
+  stage: 'methods+core+result+swot+pages+phone/scores+sheet+notices+pictures+wall+costs+plan+loose_ends+stage',
   stock: 'core+scales+swot+costs+project_detail+covers+cards',
 };
 

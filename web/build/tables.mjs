@@ -163,14 +163,13 @@ function reportNames() {
   return `// Made by web/build/tables.mjs from the books of words.\n#pragma once\n\n${spaces.join('\n')}`;
 }
 
-/** The section `sheet`, by key: the server says which text with what in its holes, the report in which language. */
+/** The sections that results and notices use, by key: the server says which text with what in its holes, the report in which language. */
 function sheetTexts() {
-  const keys = Object.keys(/** @type {any} */ (books.get(LANGS[0])).sheet).sort();
+  const texts = wordsOf('sheet+notices+notice_details'),
+    keys = Object.keys(texts[LANGS[0]]).sort();
   const forms = (/** @type {string | Record<string, string>} */ text) =>
     list(CATEGORIES.map((one) => quoted(typeof text === 'string' ? text : (text[one] ?? text.other))));
-  return keys
-    .map((key) => `    {${quoted(key)}, ${list(LANGS.map((lang) => forms(books.get(lang)?.sheet[key] ?? '')))}},\n`)
-    .join('');
+  return keys.map((key) => `    {${quoted(key)}, ${list(LANGS.map((lang) => forms(texts[lang][key])))}},\n`).join('');
 }
 
 /** The other half of server/export/voice.hpp: the texts, and the words by name. */

@@ -16,7 +16,7 @@
 //                 setting-NAME, results-NAME, option-details, toggle-shuffle, toggle-plain, discard, preview-projector, preview-phone,
 //                 edit-in-LANG, translations, confirm-translation, same-meaning, make-original, save-translations, open-translations,
 //                 open-agenda-file, pasted-kind, split-pasted, join-pasted, reverse-scale, checklist, clean-start;
-//                 Results: download-FORMAT, chart-png, chart-svg, chart-copy; cut-all, cut-groups, round-NUMBER, show-round, sort, privacy;
+//                 Results: download-FORMAT, chart-png, chart-svg, chart-copy, save-head-count; cut-all, cut-groups, round-NUMBER, show-round, sort, privacy;
 //                 addresses, copy-PAGE, visit-PAGE, open-stage, open-records, language, theme, full, keys, toggle-singles, dismiss, pane-NAME;
 //                 door-lock, door-unlock, late, late-sure, late-back, cover (with data-word), uncover, undo-cover;
 //                 sort-ideas, sort-join, sort-part, sort-part-text, sort-speak, sort-cover, sort-next, sort-back, sort-finish;
@@ -35,13 +35,14 @@
 //                 the connection check: test-connection, test-address, connection-help, next-cause, previous-cause;
 //                 the desktop app: backup, backup-sure, restore, restore-choose, restore-sure, quit, quit-sure
 //   [data-connection] result of the connection check: untested, reached, offline, local
-//   [data-field]  question, options, title, note, and the parameters of the chosen method by their names
+//   [data-field]  question, options, title, note, role, and the parameters of the chosen method by their names;
+//                 Results: recorded-role, head-count
 //   [data-project] TABLE-NUMBER in the project grid and on the projects page; [data-answer] one of its answers, with data-gap, data-hidden
 //   [data-since]  while the stage is frozen: ballots that came since
 //   [data-idea]   a text in the hand of who sorts ideas; [data-term] a row beside it, with data-is (free, held, elsewhere), data-chosen
 //   [data-option], [data-group], [data-fact] (connected, behind, saving, link, latency), [data-dialog]
 
-import { words } from '#words/phone/scores+costs+plan+core+result+sheet+swot+pages+wall+verbs+desk+start+samples+downloads';
+import { words } from '#words/phone/scores+costs+plan+core+result+sheet+notices+notice_details+swot+pages+wall+verbs+desk+start+samples+downloads';
 import { createI18n } from '../shared/i18n.js';
 import { nearestLang } from '../shared/language_choice.js';
 import { keyOfPage } from '../shared/page_keys.js';

@@ -3,14 +3,14 @@
 
 import { fileNameOf } from '../shared/file_name.js';
 import { LANGS } from '../shared/languages.js';
-import { fileKeyOf } from '../shared/purpose.js';
+import { fileKeyOf, hasStrategy } from '../shared/purpose.js';
 import { saveFile } from '../shared/save_file.js';
 import { fetchWith } from '../shared/shown_key.js';
 import { itemsInOrder } from '../shared/store.js';
 import { progressId, receive, watchPreparation } from './download_progress.js';
 import { printReport } from './print_report.js';
 
-/** @typedef {'jsonl'|'csv'|'xlsx'|'report'|'plan'|'slides'|'pdf'|'archive'|'agenda'} Format */
+/** @typedef {'jsonl'|'csv'|'xlsx'|'report'|'plan'|'minutes'|'slides'|'pdf'|'archive'|'agenda'} Format */
 /** @typedef {(progress: import('./download_progress.js').Progress) => void} Report */
 
 /** The report and the sheets come in the language of the page, as far as the workshop has it. @type {Record<Format, {address: (lang: string) => string, ending: string}>} */
@@ -19,7 +19,8 @@ const FILES = {
   csv: { address: (lang) => `log.csv?lang=${lang}`, ending: 'csv' },
   xlsx: { address: (lang) => `log.xlsx?lang=${lang}`, ending: 'xlsx' },
   report: { address: (lang) => `report.html?lang=${lang}`, ending: 'html' },
-  plan: { address: (lang) => `plan.docx?lang=${lang}`, ending: 'docx' },
+  plan: { address: (lang) => `strategy.docx?lang=${lang}`, ending: 'docx' },
+  minutes: { address: (lang) => `minutes.docx?lang=${lang}`, ending: 'docx' },
   slides: { address: (lang) => `slides.pptx?lang=${lang}`, ending: 'pptx' },
   pdf: { address: (lang) => `report.html?lang=${lang}`, ending: 'pdf' },
   archive: { address: () => 'hand-over.zip', ending: 'zip' },
@@ -64,7 +65,7 @@ export function createDownloads({ code, key, i18n }) {
       report,
       { as_adopted = false, has_annex = true, lang = documentLanguages(state, i18n)[0] } = {},
     ) {
-      const { address: addressIn, ending } = FILES[format],
+      const { address: addressIn, ending } = FILES[format === 'plan' && !hasStrategy(state) ? 'minutes' : format],
         omits_progress = as_adopted && ['report', 'pdf', 'plan'].includes(format),
         omits_annex = !has_annex && ['report', 'pdf'].includes(format);
       const got = await request(

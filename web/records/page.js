@@ -10,7 +10,7 @@ import { inDigits } from '../shared/numbers.js';
 import { isSealed } from '../shared/secrecy.js';
 import { itemsInOrder } from '../shared/store.js';
 import { nameTab } from '../shared/tab.js';
-import { fileKeyOf } from '../shared/purpose.js';
+import { fileKeyOf, hasStrategy } from '../shared/purpose.js';
 import { showSampleLabel } from '../shared/sample_label.js';
 import { createBallotFiles } from './ballot_files.js';
 import { createChartFigure } from './chart_figure.js';
@@ -37,7 +37,8 @@ const LOST_MS = 3000;
 export function createPage({ i18n, theme, downloads, checker }) {
   /** @type {State | null} */
   let last = null;
-  const word_file = file('plan');
+  const word_file = file('plan'),
+    minutes_file = file('minutes');
   const title = el('bdi'),
     sample = el('span', { class: 'chip chip-sample' });
   const lost = el('span', { class: 'chip chip-kept', role: 'status' }, i18n.t('reconnecting')),
@@ -96,7 +97,7 @@ export function createPage({ i18n, theme, downloads, checker }) {
         el('h2', null, i18n.t('take_home')),
         language_choice,
         wording,
-        el('div', { class: 'take-files take-first' }, word_file, file('slides'), file('pdf')),
+        el('div', { class: 'take-files take-first' }, word_file, minutes_file, file('slides'), file('pdf')),
         el('label', { class: 'take-option' }, with_annex, i18n.t('file_with_annex')),
         adopted_choice,
         open_note,
@@ -173,6 +174,7 @@ export function createPage({ i18n, theme, downloads, checker }) {
     update(state, link) {
       last = state;
       nameFileButton(i18n, word_file, fileKeyOf('plan', state));
+      setShown(minutes_file, hasStrategy(state));
       const { workshop, room } = state,
         languages = documentLanguages(state, i18n);
       setShown(language_choice, languages.length > 1);
@@ -193,7 +195,7 @@ export function createPage({ i18n, theme, downloads, checker }) {
         facts,
         [
           `${i18n.t('code')} ${inDigits(workshop?.code ?? '', i18n.digits)}`,
-          i18n.t('joined', { n: room.voters }),
+          i18n.t('joined', { n: room.people ?? room.voters }),
           i18n.t('entries', { n: state.entry }),
         ].join(' · '),
       );

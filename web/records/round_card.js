@@ -1,13 +1,14 @@
 // One round of one vote on paper: the question, what was decided, what was cast, the result as tables, why it is so, the cut by group, its
 // code.
 
-import { asItStands, createAnnulledNote } from '../shared/annulled.js';
+import { asItStands } from '../shared/annulled.js';
 import { channelWords } from '../shared/channels.js';
 import { createDecision, hasVerdict } from '../shared/decision.js';
 import { el, keyed, setAttr, setShown, setText, setWords } from '../shared/dom.js';
+import { turnoutShare } from '../shared/electorate.js';
 import { createExplainedList } from '../shared/explained_list.js';
 import { createGroupTable } from '../shared/group_table.js';
-import { shares } from '../shared/numbers.js';
+import { createNoticeList } from '../shared/notice_list.js';
 import { createOutcomeTables } from '../shared/outcome_table.js';
 import { remarksOf } from '../shared/remarks.js';
 import { ruleParts } from '../shared/rules.js';
@@ -42,10 +43,9 @@ export function createRoundCard(i18n, files, chart) {
     groups = createGroupTable(i18n),
     by_group = el('details', { class: 'by-group', open: true }, el('summary', null, i18n.t('by_group')), groups.root);
   const uncut = el('p', { class: 'soft small' }, i18n.t('secret_no_groups'));
-  const note = el('p', { 'data-part': 'note' }),
-    cautions = el('ul', { class: 'remarks', 'data-part': 'cautions' });
+  const note = el('p', { 'data-part': 'note' });
   const none = el('p', { class: 'soft' }),
-    annulled = createAnnulledNote(i18n);
+    notices = createNoticeList(i18n);
   const root = el(
     'article',
     { class: 'card round' },
@@ -57,10 +57,9 @@ export function createRoundCard(i18n, files, chart) {
       rule,
     ),
     note,
-    cautions,
     chart?.root ?? null,
     decision.root,
-    annulled.root,
+    notices.root,
     facts,
     none,
     outcome.root,
@@ -88,18 +87,7 @@ export function createRoundCard(i18n, files, chart) {
     setWords(title, i18n.pick(item.title));
     setWords(note, i18n.pick(item.note));
     setShown(note, !!item.note);
-    keyed(
-      cautions,
-      [
-        ...(facts_of?.reopened ? [i18n.t('round_reopened')] : []),
-        ...new Set(facts_of?.edited?.map(({ before, after }) => i18n.t('wording_edited', { a: before, b: after }))),
-      ],
-      String,
-      () => el('li', { class: 'remark', 'data-tone': 'warn' }),
-      setText,
-    );
-    setShown(cautions, cautions.children.length > 0);
-    annulled.update(item, round);
+    notices.update(item, round);
     setText(status, i18n.t(`status_${state_of}`));
     setAttr(status, 'data-status', state_of);
     setText(secrecy, badgeText(i18n, item));
@@ -108,9 +96,8 @@ export function createRoundCard(i18n, files, chart) {
     const sealed = isSealed({ ...item, status: state_of });
     setText(number, i18n.t('round', { n: round }));
     setShown(number, (item.rounds ?? []).length > 1);
-    const is_official = item.stands === round;
-    setText(stands, i18n.t(is_official ? 'stands' : 'not_official'));
-    setShown(stands, (item.rounds ?? []).length > 1 && (is_official || (state_of === 'closed' && cast > 0)));
+    setText(stands, i18n.t('stands'));
+    setShown(stands, (item.rounds ?? []).length > 1 && item.stands === round);
     setText(seen, i18n.t(item.revealed ? 'seen' : 'unseen'));
     setShown(seen, !group_work && round === item.round && state_of !== 'waiting');
     setText(rule, ruleParts(i18n, item).join(' · '));
@@ -125,8 +112,9 @@ export function createRoundCard(i18n, files, chart) {
               i18n.t('turnout'),
               tally && tally.voters > 0
                 ? [
-                    i18n.percent(shares([cast], tally.voters)[0]),
+                    i18n.percent(turnoutShare(item, cast, tally.voters)),
                     i18n.t('n_of_m', { a: cast, b: tally.voters }),
+                    facts_of?.basis && i18n.t(`basis_${facts_of.basis.replace('working-', '')}`),
                     channelWords(i18n, tally.channels),
                   ]
                     .filter(Boolean)

@@ -65,6 +65,13 @@ export function attendanceAtClose(context, round, logged) {
   return { all: Math.max(all, total(groups.values())), groups };
 }
 
+/** The bases that the server may name for those who could vote. @param {Context} context @param {Item} item */
+export function turnoutBases(context, item) {
+  if (item.method === 'sheets') return ['working-groups'];
+  if (typeof item.params.eligible === 'number') return ['eligible'];
+  return context.has_cards ? ['cards'] : ['present', 'joined'];
+}
+
 /** @param {Context} context @param {Item} item @param {Round} round @returns {Attendance} */
 export function attendanceOf(context, item, round) {
   if (item.method === 'sheets') return { all: item.options.length, groups: new Map() };
@@ -76,6 +83,6 @@ export function attendanceOf(context, item, round) {
     late = round.sealed ? [] : [...round.excluded];
   for (const voter of late) addTo(groups, round.ballots.get(voter)?.group ?? '', -1);
   addTo(groups, '', hands);
-  const all = eligible === undefined ? present.all - late.length + hands : Math.max(eligible, ballotsOf(round));
-  return { all, groups };
+  if (eligible === undefined) return { all: present.all - late.length + hands, groups };
+  return { all: typeof item.params.eligible === 'number' ? eligible : Math.max(eligible, ballotsOf(round)), groups };
 }

@@ -1,7 +1,7 @@
 // What the facilitator's acts do to a workshop when its log is replayed: which round is open, which one stands, what the agenda holds.
 
 import { secrecyOf } from '../shared/secrecy.js';
-import { attendanceAtClose } from './attendance.js';
+import { attendanceAtClose, membersOf } from './attendance.js';
 import { changeCards, releaseCards, updateEligible } from './cards.js';
 import { decisionOf } from './decision.js';
 import { approvingOption } from './figures.js';
@@ -9,7 +9,8 @@ import { orderAtClose, orderAtOpen } from './groups.js';
 import { exclude, turnLock } from './latecomers.js';
 import { correctProject } from './projects.js';
 import { arrangeResponses, hideResponse } from './responses.js';
-import { countRound, hasCountedBallot, isValid, total } from './round.js';
+import { correctRole } from './roles.js';
+import { ballotsOf, countRound, hasCountedBallot, isValid, total } from './round.js';
 import { forgetCount, isHidden, isOpening, prepareOpening, votersOf } from './sealed.js';
 import { headFault, headOf, withWordLanguages } from './settings.js';
 
@@ -98,6 +99,8 @@ export function act(book, context, entry, code) {
       if (entry.type === 'replace') return replace(book, context.weights, item, entry.what);
       book.items.delete(item.id);
       return null;
+    case 'role':
+      return item.kind === 'vote' ? correctRole([...book.items.values()], item, entry) : 'not-a-vote';
     case 'update':
       return item.kind === 'vote' ? update(book, item, entry.what) : 'not-a-vote';
     case 'refused':
@@ -126,7 +129,8 @@ export function act(book, context, entry, code) {
       return item.kind === 'vote' ? breakTie(item, entry) : 'not-a-vote';
     case 'hands':
       if (item.kind !== 'vote') return 'not-a-vote';
-      return context.has_cards ? 'bad-act' : raise(item, round, entry);
+      if (context.has_cards !== (entry.cards === true)) return 'bad-act';
+      return raise(item, round, entry, context.has_cards ? membersOf(context).length : Infinity);
     case 'project':
       return item.kind === 'vote' ? correctProject(item, entry) : 'not-a-vote';
     default:
@@ -230,12 +234,14 @@ function breakTie(item, { round: number = item.rounds.length, options = [] }) {
   return null;
 }
 
-/** So many hands for an option, in place of what was said of it before. @param {Item} item @param {Round} round @param {any} entry */
-function raise(item, round, { option, count }) {
+/** So many hands for an option, in place of what was said of it before. @param {Item} item @param {Round} round @param {any} entry @param {number} most the voting cards present */
+function raise(item, round, { option, count }, most) {
   if (item.method !== 'plurality' || !isValid(item, {}, '')) return 'bad-act';
   if (round.status !== 'open') return round.status === 'closed' ? 'closed' : 'not-open';
   if (item.options.every(({ id }) => id !== option) || !(Number.isInteger(count) && count >= 0 && count <= HANDS_MAX))
     return 'bad-act';
+  const added = count - (round.hands.get(option) ?? 0);
+  if (added > 0 && ballotsOf(round) + added > most) return 'bad-act';
   if (count === 0) round.hands.delete(option);
   else round.hands.set(option, count);
   forgetCount(round);
@@ -374,6 +380,7 @@ export function made(what, weights) {
     decides: what.decides ?? undefined,
     in_favour: what.in_favour ?? undefined,
     approving: approvingOption(what),
+    role: what.role ?? undefined,
     is_live: what.results === 'live',
     runoff_of: what.runoff_of && { round: 1, ...what.runoff_of },
     hidden: new Set(),

@@ -161,6 +161,30 @@ function compareSheet(item, mine, shown, is_cut, check) {
 /** @param {{id: string, merged?: string[]}[]} [groups] @returns {string[][]} the ids that each one counts */
 const listsOf = (groups = []) => groups.map(({ id, merged }) => merged ?? [id === 'none' ? '' : id]);
 
+/**
+ * Pages print annulments and raised hands from the notices. Results of releases before notices have no `basis`.
+ * @param {Item} item @param {ReturnType<typeof describeRound>} mine @param {ShownRound} shown @param {Check} check
+ */
+function compareNotices(item, mine, shown, check) {
+  /** @type {any[]} */
+  const notices = shown.notices ?? [],
+    saying = (/** @type {string} */ key) => notices.filter(({ message }) => message?.say === key);
+  if (shown.basis === undefined && notices.length === 0) return;
+  if (mine.status === 'closed' && !mine.bases.includes(shown.basis)) check('basis', mine.bases[0], shown.basis);
+  if ((shown.void !== undefined) === (mine.void !== undefined))
+    check('void', mine.void !== undefined, saying('notice_annulled_round').length > 0);
+  const annulled = Object.keys(mine.void_options).sort();
+  if (mismatches(annulled, Object.keys(shown.void_options ?? {}).sort()).length === 0)
+    check(
+      'void_options',
+      annulled.filter((id) => item.options.some((option) => option.id === id)),
+      saying('notice_annulled_option')
+        .map(({ option }) => option)
+        .sort(),
+    );
+  for (const { message } of saying('notice_raised_hands')) check('hands', mine.channels?.hands ?? 0, message.n);
+}
+
 /** @param {Item} item @param {Round} round @param {ReturnType<typeof describeRound>} mine @param {ShownRound} shown @param {Check} check */
 function compareRound(item, round, mine, shown, check) {
   for (const name of /** @type {const} */ (['status', 'ballots', 'check', 'voters']))
@@ -170,6 +194,7 @@ function compareRound(item, round, mine, shown, check) {
   for (const name of /** @type {const} */ (['excluded', 'refused'])) check(name, mine[name], shown[name] ?? 0);
   check('void', mine.void !== undefined, shown.void !== undefined);
   check('void_options', Object.keys(mine.void_options).sort(), Object.keys(shown.void_options ?? {}).sort());
+  compareNotices(item, mine, shown, check);
   if (!mine.result || !shown.result) {
     if (round.status !== 'waiting') check('result', !!mine.result, !!shown.result);
     return;

@@ -14,15 +14,16 @@ const NAMED_OPTIONS_MAX = 3;
 /** @typedef {import('./replay.js').Item} Item */
 /** @typedef {{value: unknown, notes?: (Message | null)[]}} Line */
 
-const YES = ['Yes', 'yes', 'نعم', 'Oui', 'oui', 'Sí', 'sí'];
-const NO = ['No', 'no', 'لا', 'Non', 'non'];
+const YES = ['Yes', 'yes', 'نعم', 'Oui', 'oui', 'Sí', 'sí', ...'Ja ja Sim Evet Так Ya Ndiyo بله ہاں हाँ 是'.split(' ')];
+const NO = ['No', 'no', 'لا', 'Non', 'non', ...'Nein nein Não Hayır Ні Tidak Hapana خیر نہیں नहीं 否'.split(' ')];
 
 /**
- * The option that approves a motion. A choice between Yes and No is worded as a motion even if it is not declared as one.
+ * The option that approves a motion. A choice between Yes and No is worded as a motion unless it has another role.
  * @param {any} what an item of the agenda @returns {string | undefined}
  */
-export function approvingOption({ in_favour, method, options = [], decides, priorities, runoff_of }) {
+export function approvingOption({ in_favour, method, options = [], decides, priorities, runoff_of, role }) {
   if (runoff_of) return undefined;
+  if (role) return in_favour;
   if (in_favour || method !== 'plurality' || options.length !== 2 || decides === false || priorities != null)
     return in_favour;
   const [yes, no] = [YES, NO].map((spellings) =>
@@ -33,9 +34,10 @@ export function approvingOption({ in_favour, method, options = [], decides, prio
   return yes && no && yes !== no ? yes.id : undefined;
 }
 
-/** @param {Outcomes} outcomes @param {Decision} decision */
-function adoptedMessage({ form, unit, ids, score }, { options = [], needed, open }) {
-  if (options.length > NAMED_OPTIONS_MAX) return say('adopted_many', { n: options.length });
+/** @param {Outcomes} outcomes @param {Decision} decision @param {boolean} elects */
+function adoptedMessage({ form, unit, ids, score }, { options = [], needed, open }, elects) {
+  if (options.length > NAMED_OPTIONS_MAX) return say(elects ? 'elected_count' : 'adopted_many', { n: options.length });
+  if (elects) return say('elected_names', { options: { options } });
   const [runner_up] = ids.filter((id) => id !== options[0]),
     has_lead = options.length === 1 && !needed && !open && form === 'sums' && ['votes', 'points'].includes(unit),
     lead = has_lead && runner_up !== undefined ? exact(score(options[0])).minus(exact(score(runner_up))) : zero;
@@ -45,7 +47,7 @@ function adoptedMessage({ form, unit, ids, score }, { options = [], needed, open
 }
 
 /** @param {Item} item @param {Outcomes} outcomes @param {Decision} decision @returns {Message[]} */
-function decisionMessages({ approving }, outcomes, decision) {
+function decisionMessages({ approving, role }, outcomes, decision) {
   const { is, options, open, places, best, of, needed } = decision;
   if (approving && (is === 'adopted' || is === 'rejected')) {
     const against = outcomes.ids.filter((id) => id !== approving).map(outcomes.score)[0],
@@ -55,12 +57,12 @@ function decisionMessages({ approving }, outcomes, decision) {
   }
   switch (is) {
     case 'adopted':
-      return [adoptedMessage(outcomes, decision)];
+      return [adoptedMessage(outcomes, decision, role === 'election')];
     case 'rejected':
       return [needed ? say('rejected', { best, of, needed }) : say('rejected_all')];
     case 'tied':
       return [
-        ...(options ? [adoptedMessage(outcomes, decision)] : []),
+        ...(options ? [adoptedMessage(outcomes, decision, role === 'election')] : []),
         say('tied', { options: { options: open }, n: places }),
       ];
     case 'no-quorum':

@@ -57,6 +57,7 @@ const NAME_BYTES_MAX = 320;
  * @property {Record<string, any>} params with the weights that its groups carry
  * @property {Record<string, any>} own the parameters that it says itself
  * @property {boolean} [decides]
+ * @property {string} [role]
  * @property {string} [in_favour] the option that approves a declared motion
  * @property {string} [approving] the same, also of a vote that is only worded as a motion
  * @property {Set<string>} hidden written responses that the facilitator hid, as terms

@@ -1,6 +1,6 @@
 // The results that a replayed log gives, in the layout of the server's results route.
 
-import { attendanceOf } from './attendance.js';
+import { attendanceOf, turnoutBases } from './attendance.js';
 import { officialRound } from './commands.js';
 import { decisionOf } from './decision.js';
 import { groupFigures, sheetOf } from './figures.js';
@@ -92,6 +92,7 @@ export function describeRound(book, item, round, lists) {
     excluded: round.excluded.size,
     refused: round.refused,
     voters: present.all,
+    bases: turnoutBases(book.context, item),
     ...(isHidden(item, round) ? {} : describeResult(book, item, round, present.groups, lists)),
   };
 }

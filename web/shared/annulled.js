@@ -1,9 +1,5 @@
-// What is void keeps its place and its numbers and is struck through, with the reason beside it: a round, or single options of one.
+// What is void keeps its place and its numbers and is struck through: a round, or single options of one.
 
-import { annulmentsOf } from './annulments.js';
-import { el, keyed, setShown, setWords } from './dom.js';
-
-/** @typedef {import('./i18n.js').I18n} I18n */
 /** @typedef {import('./wire.js').Item} Item */
 /** @typedef {import('./wire.js').T} T */
 
@@ -36,24 +32,4 @@ export function asItStands(item, round) {
     });
   }
   return known.get(round);
-}
-
-/** Why, in a sentence each. @param {I18n} i18n */
-export function createAnnulledNote(i18n) {
-  const root = el('ul', { class: 'annulled' });
-  return {
-    root,
-    /** @param {Item|null} item @param {number|null} round */
-    update(item, round) {
-      const lines = annulmentsOf(i18n, item, round);
-      setShown(root, lines.length > 0);
-      keyed(
-        root,
-        lines,
-        ({ id }) => id,
-        ({ id }) => el('li', { 'data-void': id || 'round' }),
-        (node, { text }) => setWords(node, { text, lang: i18n.lang, dir: i18n.dir }),
-      );
-    },
-  };
 }

@@ -127,6 +127,7 @@ export function chartOf(item, tally, { final, ranked = isRanked(item, final) }) 
     notes: (final && ranked && tally?.sheet?.notes) || [],
     /** What the values are shares of, if they are. */
     base: form?.shares ? result?.base.value : undefined,
+    majority: item.params?.majority ?? undefined,
     final,
   };
 }

@@ -14,7 +14,7 @@ interface CommandMembers {
   round: 'item';
   add: 'what' | 'after';
   replace: 'item' | 'what';
-  amend: 'item' | 'option' | 'text' | 'what';
+  amend: 'item' | 'option' | 'text' | 'what' | 'changes_meaning';
   remove: 'item';
   void: 'item' | 'round' | 'option' | 'text';
   restore: 'item' | 'round' | 'option';
@@ -42,6 +42,7 @@ interface CommandMembers {
   chart: 'item' | 'chart';
   reset: never;
   update: 'item' | 'what';
+  role: 'item' | 'role' | 'option';
 }
 
 export type CommandName = keyof CommandMembers;

@@ -1,5 +1,6 @@
 // How many people a vote's turnout is measured against, where that does not depend on who is present. Pure.
 
+import { compare, shares } from './numbers.js';
 import { isByTables } from './projects.js';
 import { tallyOf } from './store.js';
 
@@ -15,4 +16,11 @@ export function electorateOf(state, item) {
   if (typeof eligible === 'number') return eligible;
   if (workshop?.admission === 'cards') return room.cards?.valid ?? tallyOf(state, item.id, item.round)?.voters ?? null;
   return eligible === 'cards' ? room.voters : null;
+}
+
+/** In per cent, never rounded across the vote's quorum. @param {import('./wire.js').Item} item @param {number} ballots @param {number} voters */
+export function turnoutShare({ params }, ballots, voters) {
+  const quorum = /** @type {import('./wire.js').Wire | undefined} */ (params?.quorum ?? undefined),
+    is_exact = quorum !== undefined && compare(`${ballots}/${voters}`, quorum) === 0;
+  return shares([ballots], voters, is_exact ? undefined : quorum)[0];
 }

@@ -63,20 +63,37 @@ export function decimal(wire, places = 2) {
 /**
  * Percentages of `base`, all with the same number of decimals: none, or one where whole numbers would mislead, that is where the
  * scores make up the whole base and the rounded ones do not add up to 100, or where something would show as 0 or 100 that is not.
- * @param {Wire[]} scores @param {Wire} base @returns {string[]} in Western digits, without the sign; all "0" for an empty base
+ * They have more, up to 4, where different scores would look the same or one would seem to be on the other side of the threshold.
+ * @param {Wire[]} scores @param {Wire} base @param {Wire} [threshold] a share that must be exceeded
+ * @returns {string[]} in Western digits, without the sign; all "0" for an empty base
  */
-export function shares(scores, base) {
+export function shares(scores, base, threshold) {
   const whole = rational(base);
   if (whole.n <= 0n) return scores.map(() => '0');
-  const exact = scores.map(rational).map(({ n, d }) => ({ n: 100n * n * whole.d, d: d * whole.n }));
-  const rounded = exact.map((share) => fixed(share, 0));
+  const exact = scores.map(rational).map(({ n, d }) => ({ n: 100n * n * whole.d, d: d * whole.n })),
+    limit = threshold === undefined ? undefined : rational(threshold);
+  /** @param {{n: bigint, d: bigint}} percent @returns {number} -1 below the threshold, 1 above it */
+  const sideOf = ({ n, d }) => (limit ? Math.sign(Number(n * limit.d - 100n * limit.n * d)) : 1);
+  /** A share that equals the threshold does not exceed it, so it is rounded down. @param {number} places */
+  const labelsWith = (places) =>
+    exact.map(({ n, d }) => {
+      const unit = 10n ** BigInt(places);
+      return fixed(sideOf({ n, d }) === 0 ? { n: (n * unit) / d, d: unit } : { n, d }, places);
+    });
+  /** @param {string[]} labels */
+  const isClear = (labels) =>
+    new Set(labels).size === new Set(exact.map((share) => fixed(share, 24))).size &&
+    exact.every((share, i) => sideOf(share) === 0 || sideOf(rational(labels[i])) === sideOf(share));
+  let places = 0;
+  while (places < 4 && !isClear(labelsWith(places))) places += 1;
+  const rounded = labelsWith(0);
   const total = sum(scores);
   const complete = total.n * whole.d === whole.n * total.d;
   const adds_up = !complete || rounded.reduce((a, b) => a + Number(b), 0) === 100;
   const honest = exact.every(
     ({ n, d }, i) => (rounded[i] !== '0' || n === 0n) && (rounded[i] !== '100' || n === 100n * d),
   );
-  return adds_up && honest ? rounded : exact.map((share) => fixed(share, 1));
+  return labelsWith(Math.max(places, adds_up && honest ? 0 : 1));
 }
 
 /** Arabic has its own digits only where the workshop asks for them. @param {Lang} lang @param {Digits} [setting] @returns {Digits} */

@@ -3,20 +3,18 @@
 import { itemsInOrder } from './store.js';
 
 /** @typedef {'poll' | 'motion' | 'selection'} Purpose */
-/** @typedef {Pick<import('./wire.js').Item, 'decides' | 'in_favour' | 'priorities' | 'params' | 'form'>} Vote */
+/** @typedef {Pick<import('./wire.js').Item, 'decides' | 'in_favour'>} Vote */
 
 /** @param {Vote} vote @returns {Purpose} */
 export const purposeOf = ({ decides, in_favour }) => (!decides ? 'poll' : in_favour ? 'motion' : 'selection');
 
-/** Unless the vote says so itself: if it selects several options by a method that is not meant for elections. @param {Vote} vote */
-export function setsPriorities(vote) {
-  const { priorities, params, form } = vote,
-    elects = form?.ballot === 'choice' || ['rounds', 'committee'].includes(form?.result ?? '');
-  return purposeOf(vote) === 'selection' && (priorities ?? (!elects && (params?.seats ?? 1) > 1));
-}
+/** The recorded role, or the one that the server assumes. @param {import('./wire.js').Item} item */
+export const roleOf = ({ role, assumed_role }) => role ?? assumed_role;
 
-/** The key of an export's name. A meeting without priorities or working groups gets minutes. @param {string} format @param {import('./store.js').State} state */
-export function fileKeyOf(format, state) {
-  const makesPlan = (/** @type {Vote} */ vote) => setsPriorities(vote) || vote.form?.ballot === 'sheets';
-  return format === 'plan' && !itemsInOrder(state).some(makesPlan) ? 'file_minutes' : `file_${format}`;
-}
+/** Whether the workshop has a strategy besides its minutes. @param {import('./store.js').State} state */
+export const hasStrategy = (state) =>
+  itemsInOrder(state).some((item) => roleOf(item) === 'priorities' || item.form?.ballot === 'sheets');
+
+/** The key of an export's name. @param {string} format @param {import('./store.js').State} state */
+export const fileKeyOf = (format, state) =>
+  format === 'plan' && !hasStrategy(state) ? 'file_minutes' : `file_${format}`;

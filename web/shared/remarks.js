@@ -24,12 +24,5 @@ export function remarksOf(i18n, item, result) {
     remarks.push({ key: 'abstained', text: i18n.t('abstained', { n: turnout.empty }), tone: 'plain' });
   if (turnout.invalid > 0)
     remarks.push({ key: 'invalid', text: i18n.t('invalid', { n: turnout.invalid }), tone: 'warn' });
-  const eligible = item.params?.eligible;
-  if (typeof eligible === 'number' && turnout.ballots > eligible)
-    remarks.push({
-      key: 'too_many',
-      text: i18n.t('too_many_ballots', { a: turnout.ballots, b: eligible }),
-      tone: 'warn',
-    });
   return remarks;
 }

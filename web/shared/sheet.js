@@ -81,6 +81,7 @@ export function tablesOf(i18n, item, tally, how) {
     options = item.options ?? [];
   return (tally?.sheet?.tables ?? [])
     .map((table, at) => (at === 0 ? withValues(table, chart) : table))
+    .map((table) => withRoundedShares(i18n, table, item))
     .map(({ caption, heads, rows, remarks = [] }) => ({
       name: i18n.t(caption),
       caption: `${i18n.pick(item.title).text}. ${i18n.t(caption)}`,
@@ -110,6 +111,28 @@ export function tablesOf(i18n, item, tally, how) {
       ),
       remarks: remarks.map((remark) => saidText(i18n, item, remark)).join(i18n.t('and')),
     }));
+}
+
+/**
+ * The shares of one column are rounded together, as in the documents.
+ * @param {I18n} i18n @param {import('./wire.js').SheetTable} table @param {Item} item @returns {import('./wire.js').SheetTable}
+ */
+function withRoundedShares(i18n, table, { params }) {
+  const shareIn = (/** @type {any} */ cell) => (cell?.from === undefined ? cell?.share : undefined),
+    columns = table.heads.map((_, at) =>
+      shares(
+        table.rows.map((row) => shareIn(row[at + 1]) ?? 0),
+        1,
+        params?.majority ?? undefined,
+      ),
+    );
+  return {
+    ...table,
+    rows: table.rows.map(([id, ...cells], row) => [
+      id,
+      ...cells.map((cell, at) => (shareIn(cell) === undefined ? cell : { text: i18n.percent(columns[at][row]) })),
+    ]),
+  };
 }
 
 /**

@@ -54,7 +54,8 @@ export const BYE = 'bye';
 /** @typedef {{type?:'questions', entry:number, list:Question[], more:number, pending?:number}} Questions `more`: how many are not listed; `pending`: for the console */
 /** @typedef {{issued:number, valid:number, claimed:number, reissued:number, revoked:number}} CardTotals */
 /** @typedef {{id:string, text:T, detail?:T, image?:Image, answers?:string[], from?:Source[]}} Option `from`: what it came from */
-/** @typedef {{id:string, text:T}} Line */
+/** @typedef {{id:string, text:T, prompt?:boolean}} Line */
+/** @typedef {{kind:string, message:Said, option?:string, details?:true}} Notice */
 /** @typedef {{strengths?:Line[], weaknesses?:Line[], opportunities?:Line[], threats?:Line[]}} Lines */
 /** @typedef {'waiting'|'open'|'closed'} Status */
 /** @typedef {'secret'|'pseudonymous'|'named'} Secrecy who may know of a ballot whose it is */
@@ -63,7 +64,7 @@ export const BYE = 'bye';
 /** @typedef {{ballot:BallotForm, result:ResultForm, unit:string, shares:boolean, chart?:ChartLayout}} Form `unit` is a key of the words `sheet`; with `shares` a score is a share of the base */
 /** @typedef {{kind:'bars'|'diverging'|'range'|'plane'|'terms'|'none', unit:string, ranked:boolean, scale?:[Wire, Wire]}} ChartLayout `ranked`: once it is closed; `scale`: the values at the start and the end of a track */
 /** @typedef {{phone?:number, hands?:number, tablet?:number}} Channels how the ballots came; absent where all came by phone */
-/** @typedef {{round:number, status:Status, ballots:number, check?:string, seen?:boolean, void?:T, void_options?:Record<string, T>, excluded?:number, opened?:true, reopened?:true, edited?:{before:string, after:string}[], stacks?:string[][], hands?:Record<string, number>, channels?:Channels}} Round `seen`: the room knows its result; `stacks`: texts that mean the same, the speaker first; `hands`: raised ones by option */
+/** @typedef {{round:number, status:Status, ballots:number, check?:string, seen?:boolean, void?:T, void_options?:Record<string, T>, excluded?:number, opened?:true, reopened?:true, edited?:{before:string, after:string}[], stacks?:string[][], hands?:Record<string, number>, channels?:Channels, notices?:Notice[], basis?:string, voted_on?:Record<string, number>}} Round `seen`: the room knows its result; `stacks`: texts that mean the same, the speaker first; `hands`: raised ones by option */
 /**
  * @typedef {object} Params
  * @property {number} [seats]
@@ -124,6 +125,9 @@ export const BYE = 'bye';
  * @property {boolean} [decides] whether it adopts anything once it is closed
  * @property {string} [in_favour] of a motion: the option that approves it
  * @property {boolean} [implied_motion] `in_favour` follows from the options Yes and No, and is not in the agenda
+ * @property {string} [role] what it contributes to the plan and the documents, if that is recorded
+ * @property {string} [assumed_role] for staff, if it is not
+ * @property {string[]} [roles] for staff: those that it can be given
  * @property {boolean} [priorities] whether the adopted options are the strategy's objectives, if the item says so
  * @property {{item: string, round: number}} [runoff_of] the round whose tie it settles
  * @property {Source} [based_on] (facilitator, organiser) the result that its options were made from, as it was then
@@ -178,6 +182,7 @@ export const BYE = 'bye';
  * @property {T} title
  * @property {boolean} sample
  * @property {boolean} [rehearsal] a sample that is a copy of another workshop
+ * @property {number} [head_count] for staff
  * @property {boolean} [archived]
  * @property {Lang[]} languages
  * @property {Record<Lang, import('./languages.js').Language>} [locales] of its languages without a complete catalogue
@@ -257,10 +262,10 @@ export const BYE = 'bye';
  * @property {GroupTally[]} [groups] phones get them while the projector shows them; in a very long tally, each has only `figures` and no `result`
  */
 /** @typedef {{id:string, connected:number, voters:number, voted?:number, here?:number}} RoomGroup nobody knows how many of a group have voted in a secret vote */
-/** @typedef {{type?:'room', connected:number, voters:number, voted:number, here?:number, item?:string, saving:boolean, behind?:number, locked?:true, cut_off?:Record<string, number>, rush?:{voters:number, seconds:number, since:number}, full?:{connected:number, largest:number, from:string}, groups?:RoomGroup[], cards?:CardTotals, walls?:[number, number][], shown?:number, last?:number}} Room `walls`: how large each open one is; `shown`: for them, since when their picture is there; `last`: when the newest ballot came */
+/** @typedef {{type?:'room', connected:number, voters:number, people?:number, voted:number, here?:number, item?:string, saving:boolean, behind?:number, locked?:true, cut_off?:Record<string, number>, rush?:{voters:number, seconds:number, since:number}, full?:{connected:number, largest:number, from:string}, groups?:RoomGroup[], cards?:CardTotals, walls?:[number, number][], shown?:number, last?:number}} Room `walls`: how large each open one is; `shown`: for them, since when their picture is there; `last`: when the newest ballot came */
 /** @typedef {{winner:string, loser:string}|{tie:string[]}|{skip:string[]}} Pair */
 /** @typedef {{what?:string, lead?:string, with?:string, step?:string, by?:string, cost?:string, sign?:string}} Project what a table wrote down of one */
-/** @typedef {{choice?:string, approve?:string[], points?:Record<string, number>, scores?:Record<string, any>, ranking?:(string|string[])[], pairs?:Pair[], words?:string[], categories?:string[], table?:string, after?:number, seen?:number, sheets?:Project[], withheld?:true}} Ballot `{}` abstains; `withheld`: a secret one that this phone did not cast */
+/** @typedef {{choice?:string, approve?:string[], points?:Record<string, number>, scores?:Record<string, any>, ranking?:(string|string[])[], pairs?:Pair[], words?:string[], categories?:string[], table?:string, after?:number, seen?:number, ids?:number[], sheets?:Project[], withheld?:true}} Ballot `{}` abstains; `withheld`: a secret one that this phone did not cast */
 /** @typedef {{key:string, bytes:number}} BallotKey the public key of an open secret round, and the length to which its ballots are padded */
 /** @typedef {{round:number, id:string, ballot:Ballot, entry?:number, code?:string, edits?:{seen:number, projects:(ProjectEdit|null)[]}}} Mine `edits`: the facilitator's, to a table's sheet */
 /** @typedef {Partial<Record<keyof Project, Record<string, string>>>} Translations by question, then by language */
@@ -272,8 +277,8 @@ export const BYE = 'bye';
 /** @typedef {{reason:string, retry_ms:number|null, text:string}} Bye */
 /** @typedef {{above:number, upto?:number}} Cost both are the same for an exact amount */
 /** @typedef {{item:string, votes?:Wire, over:{text:T, votes?:Wire}[]}} Runoff */
-/** @typedef {Omit<Project, 'cost'> & {item:string, id:string, table:string, number?:string, cost?:Cost, void?:boolean, chosen?:boolean, votes?:number, helpers?:number, translations?:Translations, status?:ProjectStatus, timeline?:ProjectUpdate[], adopted_by?:string}} PlanProject */
-/** @typedef {{option:string, text:T, share?:Wire, people?:number, ideas?:number, answers?:T[], void?:T, tied_with?:T[], runoff?:Runoff, projects:PlanProject[]}} Objective */
+/** @typedef {Omit<Project, 'cost'> & {item:string, id:string, table:string, number?:string, cost?:Cost, void?:boolean, chosen?:boolean, planned?:boolean, funding?:{amount:number, money:string, in_other_currency?:true}, votes?:number, helpers?:number, translations?:Translations, status?:ProjectStatus, timeline?:ProjectUpdate[], adopted_by?:string}} PlanProject */
+/** @typedef {{option:string, text:T, share?:Wire, percent?:string, vote?:{item:string, ballots:number, points:boolean, weighted:boolean}, people?:number, ideas?:number, answers?:T[], void?:T, tied_with?:T[], runoff?:Runoff, projects:PlanProject[]}} Objective */
 /** @typedef {{is:string, text:T}} LooseEnd what tomorrow's calls are about */
-/** @typedef {{item:string, round:number, check?:string, ballots:number, voters:number, money?:string, cost?:Cost, uncosted?:number, costed?:number, covers?:'chosen'|'all', equal?:T, tracked?:boolean, points?:boolean, weighted?:boolean, objectives:Objective[], not_adopted?:Objective[], open:LooseEnd[]}} Plan the strategy, followed back from the log */
+/** @typedef {{item:string, round:number, check?:string, ballots:number, voters:number, money?:string, cost?:Cost, remaining_cost?:Cost, dropped?:number, uncosted?:number, costed?:number, covers?:'chosen'|'all', equal?:T, tracked?:boolean, points?:boolean, weighted?:boolean, objectives:Objective[], not_adopted?:Objective[], open:LooseEnd[]}} Plan the strategy, followed back from the log */
 /** @typedef {{type:string, [member:string]:any}} Message */

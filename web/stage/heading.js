@@ -35,6 +35,7 @@ function withoutNames(said, decided) {
   if (said.say === 'tied') return { say: 'tied_count', n, places: said.n };
   if (said.say === 'tie_broken') return { say: 'tie_broken_short' };
   if (said.say === 'tie_runoff') return { say: 'tie_runoff_short' };
+  if (said.say === 'elected_names' && decided > 1) return { say: 'elected_count', n };
   return said.say.startsWith('adopted') && n > 0 && decided > 1 ? { say: 'adopted_many', n } : said;
 }
 
@@ -53,9 +54,6 @@ export function shortVerdictOf(i18n, scene) {
   return headline && { ...headline, detail: verdictFrom(all.slice(1))?.text };
 }
 
-/** Which round is official, if the one on screen is not, or if a later one had no votes. @param {I18n} i18n @param {Scene} scene */
-export function standingOf(i18n, { item, idle, round, stands, status }) {
-  if (idle) return i18n.t('round_idle', { idle: idle.round, n: round ?? 0 });
-  const kept = status === 'closed' && !stands ? item?.stands : undefined;
-  return kept === undefined ? '' : i18n.t('round_stands', { n: kept });
-}
+/** Why an earlier round is on screen, if the last one had no votes. @param {I18n} i18n @param {Scene} scene */
+export const standingOf = (i18n, { idle, round }) =>
+  idle ? i18n.t('round_idle', { idle: idle.round, n: round ?? 0 }) : '';

@@ -135,6 +135,8 @@ export function turnoutOf({ tally, earlier, item, status }, room) {
   const is_now = !earlier && room.item === item?.id;
   const voted = tally ? tally.ballots : is_now ? room.voted : 0;
   const could =
-    status === 'open' ? ((is_now ? room.here : room.connected) ?? room.connected) : (tally?.voters ?? room.voters);
-  return { voted, voters: Math.max(voted, could) };
+    status === 'open'
+      ? ((is_now ? room.here : room.connected) ?? room.connected)
+      : (tally?.voters ?? room.people ?? room.voters);
+  return { voted, voters: status === 'closed' && tally ? could : Math.max(voted, could) };
 }

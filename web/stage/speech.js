@@ -1,5 +1,6 @@
 // The sentence that tells a listener what the wall shows now. The announcer decides whether and when it is said. Pure.
 
+import { noticesOf } from '../shared/notices.js';
 import { isByTables } from '../shared/projects.js';
 import { isCards } from '../shared/stacks.js';
 import { standingOf, statusOf, verdictOf } from './heading.js';
@@ -27,7 +28,15 @@ export function sentenceOf(scene, state, i18n) {
     return status === 'open' ? `${i18n.t('say_open', { title })}. ${turnout}` : `${i18n.t('closed')}. ${turnout}`;
   }
   const verdict = verdictOf(i18n, scene);
-  if (verdict) return [statusOf(i18n, scene).text, verdict.text, standingOf(i18n, scene)].filter(Boolean).join('. ');
+  if (verdict)
+    return [
+      statusOf(i18n, scene).text,
+      verdict.text,
+      standingOf(i18n, scene),
+      ...noticesOf(i18n, scene.item, scene.round).map(({ text }) => text),
+    ]
+      .filter(Boolean)
+      .join('. ');
   // While votes come in, nobody has won; the table says how it stands.
   return i18n.t('say_result', { title });
 }

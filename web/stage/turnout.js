@@ -13,5 +13,5 @@ export function shownTurnout(scene, state) {
   const { voted, voters } = turnoutOf(scene, state.room),
     entitled = scene.item && scene.status === 'open' ? electorateOf(state, scene.item) : null;
   if (entitled === null) return { voted, voters, key: turnoutKey(scene) };
-  return { voted, voters: Math.max(voted, entitled), key: turnoutKey({ ...scene, status: 'closed' }) };
+  return { voted, voters: entitled, key: turnoutKey({ ...scene, status: 'closed' }) };
 }

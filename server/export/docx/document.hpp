@@ -3,7 +3,7 @@
 #pragma once
 
 #include "server/export/ooxml/package.hpp"
-#include "server/export/strategy.hpp"
+#include "server/export/content/strategy.hpp"
 
 namespace sawt::exporting {
 

@@ -1,7 +1,7 @@
 // The paragraphs and tables of a Word file, as WordprocessingML. Pure.
 #pragma once
 
-#include "server/export/strategy.hpp"
+#include "server/export/content/strategy.hpp"
 
 #include <string>
 #include <string_view>

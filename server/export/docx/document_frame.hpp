@@ -2,7 +2,7 @@
 #pragma once
 
 #include "server/export/ooxml/package.hpp"
-#include "server/export/strategy.hpp"
+#include "server/export/content/strategy.hpp"
 
 #include <string>
 

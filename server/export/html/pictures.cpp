@@ -1,7 +1,7 @@
 #include "server/export/html/pictures.hpp"
 
 #include "server/export/accent.hpp"
-#include "server/export/chart_text.hpp"
+#include "server/export/content/chart_text.hpp"
 #include "server/export/html.hpp"
 
 #include <algorithm>

@@ -3,7 +3,7 @@
 // Right-to-left pictures grow from the right. Pure.
 #pragma once
 
-#include "server/export/minutes.hpp"
+#include "server/export/content/minutes.hpp"
 #include "server/export/voice.hpp"
 
 #include <string>

@@ -2,7 +2,7 @@
 
 #include "server/export/html.hpp"
 #include "server/export/html/report_parts.hpp"
-#include "server/export/strategy.hpp"
+#include "server/export/html/strategy_html.hpp"
 #include "server/export/words.hpp"
 
 #include <algorithm>
@@ -56,7 +56,7 @@ report report_of(const minutes& told, const report_options& options) {
         (in_arab_digits ? "arabic-indic" : "decimal") + ") \" / \" counter(pages," +
         (in_arab_digits ? "arabic-indic" : "decimal") + ")}}";
     const std::vector<history_line> history = history_of(in, told);
-    std::string body = front_page(in, told, history) + "\n";
+    std::string body = front_page(in, told) + "\n";
     if (const strategy_plan& plan = told.strategy.plan; !plan.objectives.empty() || !plan.not_adopted.empty())
         body += strategy_html(strategy_of(in, told.strategy, true));
     body += situation_analysis(in, told);

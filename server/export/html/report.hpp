@@ -3,7 +3,7 @@
 // audits. All its numbers come from minutes. Pure.
 #pragma once
 
-#include "server/export/minutes.hpp"
+#include "server/export/content/minutes.hpp"
 #include "server/export/voice.hpp"
 
 #include <string>

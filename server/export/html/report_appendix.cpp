@@ -2,7 +2,7 @@
 // parameters it was counted, what the facilitator did, and how to check all of it without trusting this server.
 #include "server/export/html.hpp"
 #include "server/export/html/report_parts.hpp"
-#include "server/export/sheet_text.hpp"
+#include "server/export/content/sheet_text.hpp"
 #include "server/export/words.hpp"
 #include "server/record/state/command_table.hpp"
 

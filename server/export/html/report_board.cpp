@@ -1,7 +1,7 @@
 // The board of strengths, weaknesses, opportunities and threats, with what was adopted for each of its lines.
 #include "server/export/html.hpp"
 #include "server/export/html/report_parts.hpp"
-#include "server/export/swot_analysis.hpp"
+#include "server/export/content/swot_analysis.hpp"
 #include "server/export/words.hpp"
 
 #include <algorithm>

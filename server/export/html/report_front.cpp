@@ -1,9 +1,10 @@
 // The first page of the report.
 #include "server/export/html.hpp"
 #include "server/export/html/report_parts.hpp"
-#include "server/export/sheet_text.hpp"
-#include "server/export/vote_notes.hpp"
+#include "server/export/content/sheet_text.hpp"
+#include "server/export/content/overview.hpp"
 #include "server/export/words.hpp"
+#include "server/export/content/participation_text.hpp"
 
 namespace sawt::exporting {
 
@@ -16,7 +17,8 @@ std::string held(const voice& in, const minutes& told) {
 }
 
 std::string people(const voice& in, const minutes& told) {
-    const std::string all = "<b>" + escaped(in(words::people_joined)) + " " + in.number(told.voters) + "</b>";
+    const std::string all = "<b>" + escaped(in(words::people_joined)) + " " +
+        escaped(content::attendance_figure(in, told.strategy.attendance)) + "</b>";
     std::string groups;
     for (const group_cut& cut : told.joined) {
         if (cut.voters == 0) continue;
@@ -26,6 +28,8 @@ std::string people(const voice& in, const minutes& told) {
             merged.append(merged.empty() ? "" : in(words::and_)).append(bdi(group_name(in, told.plan, id)));
         if (!merged.empty()) groups += " (" + merged + ")";
     }
+    const std::string basis = content::groups_basis_text(in, told.strategy.attendance);
+    if (!groups.empty() && !basis.empty()) groups += " <small>" + escaped(basis) + "</small>";
     return "<p class=\"people\">" + (groups.empty() ? all : in(words::pair, all, groups)) + "</p>";
 }
 
@@ -44,65 +48,28 @@ std::string card_counts(const voice& in, const minutes& told) {
 }
 
 // One line of the page: what a vote came to, with the numbers that prove it.
-std::string line(const voice& in, const minutes& told, const decision& of, const std::string& outcome) {
-    std::string cautions;
-    for (const std::string& text : brief_notes(in, told, of)) cautions += "<br><small>" + prose(text) + "</small>";
+std::string line(const voice& in, const content::overview_row& row) {
+    const decision& of = *row.vote;
+    std::string notes;
+    for (const std::string& text : row.notes) notes += "<br><small>" + prose(text) + "</small>";
     return "<tr data-vote=\"" + escaped(of.plan.id) + "\"><td class=\"num\">" + in.number(of.number) + "</td><td>" +
-        bdi(in.text(of.plan.title)) + cautions + "</td><th scope=\"row\">" + outcome + "</th><td class=\"ballots\">" +
-        turnout_text(in, of) + "</td><td>" + (of.check.empty() ? "–" : left_to_right(of.check)) + "</td></tr>";
-}
-
-// Whether a sentence of the verdict says what was adopted, or how, and not what is left open.
-bool is_settled(const decision& of, const sheet_words& says) {
-    const bool is_how = says.key == "tie_runoff" || says.key == "tie_broken" || says.key == "without_late";
-    return !of.decided.options.empty() && (is_how || &says == &of.sheet.says.front());
-}
-
-std::string verdict_part(const voice& in, const decision& of, bool settled) {
-    std::string html;
-    for (const sheet_words& says : of.sheet.says)
-        if (is_settled(of, says) == settled)
-            html += (html.empty() ? "" : escaped(in.sheet("then"))) + prose(said(in, of, says));
-    return html;
-}
-
-// Why a vote has no round that stands, or what is missing in the one that does.
-std::string what_is_open(const voice& in, const decision& of) {
-    if (of.status != item_status::closed) return escaped(status_name(in, of.status));
-    const std::string html = verdict_part(in, of, false);
-    return of.is_void() ? in(words::pair, html, bdi(in.text(of.annulled))) : html;
-}
-
-std::string part(const voice& in, word name, const std::string& lines) {
-    if (lines.empty()) return {};
-    return "<tbody><tr class=\"part\"><th colspan=\"5\" scope=\"rowgroup\">" + escaped(in(name)) + "</th></tr>" +
-        lines + "</tbody>";
+        bdi(in.text(of.plan.title)) + notes + "</td><th scope=\"row\">" + prose(row.outcome) +
+        "</th><td class=\"ballots\">" + escaped(content::turnout_text(in, of)) + "</td><td>" +
+        (of.check.empty() ? "–" : left_to_right(of.check)) + "</td></tr>";
 }
 
 std::string outcomes(const voice& in, const minutes& told) {
-    std::string resolutions, adopted, open, opinions;
-    for (const decision& one : told.decisions) {
-        if (!one.speaks || !told.summarises(one)) continue;
-        if (!one.sheet.says.empty() && one.sheet.says.front().key.starts_with("motion_")) {
-            resolutions += line(in, told, one, prose(verdict_text(in, one)));
-            continue;
-        }
-        const bool is_opinion = one.status == item_status::closed && one.decided.is == verdict::kind::opinion;
-        if (is_opinion) {
-            opinions += line(in, told, one, prose(foremost(in, one)));
-            continue;
-        }
-        if (one.status == item_status::closed && !one.decided.options.empty())
-            adopted += line(in, told, one, verdict_part(in, one, true));
-        if (const std::string missing = what_is_open(in, one); !missing.empty()) open += line(in, told, one, missing);
-    }
     std::string html =
         "<table class=\"outcomes\"><thead><tr><th scope=\"col\">" + escaped(in(words::number_sign)) + "</th>";
     for (const word head : {words::question, words::result, words::ballots, words::check_code})
         html += "<th scope=\"col\">" + escaped(in(head)) + "</th>";
-    return html + "</tr></thead>" + part(in, words::document_resolutions, resolutions) +
-        part(in, words::decided, adopted) + part(in, words::part_open, open) +
-        part(in, words::part_opinions, opinions) + "</table>";
+    html += "</tr></thead>";
+    for (const content::overview_group& group : content::overview_of(in, told)) {
+        html += R"(<tbody><tr class="part"><th colspan="5" scope="rowgroup">)" + escaped(in(group.name)) + "</th></tr>";
+        for (const content::overview_row& row : group.rows) html += line(in, row);
+        html += "</tbody>";
+    }
+    return html + "</table>";
 }
 
 std::string signatures(const voice& in, const letterhead& paper) {
@@ -120,7 +87,7 @@ std::string host_html(const std::string& name, const host_logo& logo, const std:
         logos + bdi(name) + "</p>";
 }
 
-std::string front_page(const voice& in, const minutes& told, const std::vector<history_line>& history) {
+std::string front_page(const voice& in, const minutes& told) {
     std::string html = "<header class=\"front\"><div class=\"letterhead\">" +
         host_html(in.text(told.plan.paper.host), told.plan.paper.logo,
             logos_html(logos_of(in, told.plan.look, told.images))) +
@@ -130,8 +97,8 @@ std::string front_page(const voice& in, const minutes& told, const std::vector<h
     if (told.ends_early)
         html +=
             "<p class=\"warning\" data-ends-early>" + escaped(in(words::ends_early, in.number(told.entries))) + "</p>";
-    return html + people(in, told) + card_counts(in, told) + outcomes(in, told) + front_history(in, told, history) +
-        signatures(in, told.plan.paper) + "</header>";
+    return html + people(in, told) + card_counts(in, told) + outcomes(in, told) + signatures(in, told.plan.paper) +
+        "</header>";
 }
 
 }  // namespace sawt::exporting

@@ -2,9 +2,9 @@
 // tables, and no text whose place only the style sheet knows. Pure.
 #pragma once
 
-#include "server/export/category_board.hpp"
-#include "server/export/history_text.hpp"
-#include "server/export/minutes.hpp"
+#include "server/export/content/category_board.hpp"
+#include "server/export/content/history_text.hpp"
+#include "server/export/content/minutes.hpp"
 #include "server/export/html/report.hpp"
 #include "server/export/voice.hpp"
 
@@ -17,10 +17,9 @@ namespace sawt::exporting {
 extern const std::string_view report_style;
 
 // The page that could be the only one: who met, what was adopted, what stays open, and where to sign.
-std::string front_page(const voice& in, const minutes& told, const std::vector<history_line>& history);
+std::string front_page(const voice& in, const minutes& told);
 
-// What changed the results that the front page lists, and the result of one vote; "" if nothing did.
-std::string front_history(const voice& in, const minutes& told, const std::vector<history_line>& history);
+// What changed the result of one vote; "" if nothing did.
 std::string vote_history(
     const voice& in, const minutes& told, const std::vector<history_line>& history, const decision& of);
 
@@ -63,12 +62,6 @@ std::string result_tables(const voice& in, const minutes& told, const decision& 
 // rest as not taken up. "" where no option grew from it and it is a cloud of words.
 std::string ideas(const voice& in, const minutes& told, const decision& of);
 
-// Texts that no option grew from, as they were written, those that most people wrote first.
-std::vector<std::string> left_ideas(const voice& in, const minutes& told, const decision& of);
-
-// The written responses that an option grew from, without hidden ones.
-std::vector<std::string> ideas_behind(const voice& in, const minutes& told, const option& of);
-
 // The other way: which texts and options the options of a vote grew from; "" where from none.
 std::string sources(const voice& in, const minutes& told, const decision& of);
 
@@ -80,11 +73,5 @@ std::string left_to_right(std::string_view text);
 
 // Text that is struck through where it does not stand.
 std::string struck_if(bool is_void, const std::string& html);
-
-// "115 of 120 (96%)"
-std::string turnout_text(const voice& in, const decision& of);
-
-// "43 phones · 12 hands · 5 on the tablet"; "" where all came from phones.
-std::string channels_text(const voice& in, const channels& by);
 
 }  // namespace sawt::exporting

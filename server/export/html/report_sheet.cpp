@@ -1,12 +1,12 @@
 // One vote: the question, what was decided and by what numbers, how firmly, and the rule that was declared beforehand.
 // The round that stands is told in full; of the others there is what they came to.
-#include "server/export/annulled.hpp"
-#include "server/export/ballot_cells.hpp"
+#include "server/export/content/ballot_cells.hpp"
 #include "server/export/html.hpp"
 #include "server/export/html/report_parts.hpp"
-#include "server/export/sheet_text.hpp"
-#include "server/export/vote_notes.hpp"
+#include "server/export/content/sheet_text.hpp"
+#include "server/export/content/notice_text.hpp"
 #include "server/export/words.hpp"
+#include "server/export/content/participation_text.hpp"
 
 #include <algorithm>
 
@@ -23,8 +23,9 @@ std::string moment(const voice& in, const minutes& told, const std::optional<ste
 }
 
 std::string facts(const voice& in, const minutes& told, const decision& of) {
-    std::vector<std::string> all{fact("ballots", in(words::ballots), turnout_text(in, of))};
-    if (const std::string ways = channels_text(in, of.by_channel); !ways.empty())
+    std::vector<std::string> all{fact("ballots", in(words::ballots), escaped(content::turnout_text(in, of))),
+        "<span data-fact=\"basis\">" + escaped(content::turnout_basis_text(in, of)) + "</span>"};
+    if (const std::string ways = content::channels_text(in, of.by_channel); !ways.empty())
         all.push_back("<span data-fact=\"channels\">" + escaped(ways) + "</span>");
     const auto count = [&](const char* id, word name, std::string_view member) {
         if (const auto many = number_in(at(of.result, {"turnout", member})); many && *many > 0)
@@ -55,19 +56,22 @@ std::string facts(const voice& in, const minutes& told, const decision& of) {
     return html + "</p>";
 }
 
+// `data-void` and `data-translated` are older hooks for two kinds of notice.
+std::string notice_html(const voice& in, const notice& one) {
+    std::string hooks = "data-notice=\"" + escaped(one.kind) + "\"";
+    if (one.kind.starts_with("annulled"))
+        hooks += " data-void=\"" + (one.option.empty() ? "round" : escaped(one.option)) + "\"";
+    if (one.kind == "translated") hooks += " data-translated";
+    return std::string("<p class=\"") + (one.prominence == notice_prominence::beside ? "notice" : "facts") + "\" " +
+        hooks + ">" + prose(content::notice_text(in, one)) + "</p>";
+}
+
 std::string notes(const voice& in, const minutes& told, const decision& of) {
     std::string html;
-    if (const std::string note = decision_note(in, of); !note.empty()) html += "<p>" + prose(note) + "</p>";
-    for (const std::string& text : count_cautions(in, told, of)) html += "<p class=\"warning\">" + prose(text) + "</p>";
-    for (const void_note& note : void_notes(in, of))
-        html += "<p class=\"void\" data-void=\"" + (note.option.empty() ? "round" : escaped(note.option)) + "\">" +
-            prose(note.text) + "</p>";
+    if (const std::string note = content::conditions_text(in, of); !note.empty()) html += "<p>" + prose(note) + "</p>";
     if (of.status == item_status::open)
         html += "<p class=\"warning\">" + escaped(in(words::still_open, in.number(told.entries))) + "</p>";
-    for (const amendment& one : of.amended)
-        html += "<p class=\"amended\">" + moment_html(in, told, one.at) + " " + prose(amendment_text(in, one)) + "</p>";
-    if (const std::string text = translations_text(in, of.translations); !text.empty())
-        html += "<p class=\"facts\" data-translated>" + prose(text) + "</p>";
+    for (const notice& one : of.notices) html += notice_html(in, one);
     return html;
 }
 
@@ -134,8 +138,7 @@ std::string round_name(const voice& in, const decision& of) {
 // A round that is not the vote's result: a line where it had no ballot.
 std::string other_round(const voice& in, const minutes& told, const decision& of) {
     if (of.status == item_status::waiting) return {};
-    std::string html = section(of, "sheet earlier") + "<h3>" + round_name(in, of) +
-        (of.has_result() && !of.is_void() ? " (" + escaped(in(words::not_official)) + ")" : "") + "</h3>";
+    std::string html = section(of, "sheet earlier") + "<h3>" + round_name(in, of) + "</h3>";
     if (!of.has_result())
         return html + "<p class=\"facts\">" + prose(verdict_text(in, of)) + " · " +
             fact("closed", in(words::closed), moment(in, told, of.closed)) + " · " +
@@ -145,25 +148,6 @@ std::string other_round(const voice& in, const minutes& told, const decision& of
 }
 
 }  // namespace
-
-std::string turnout_text(const voice& in, const decision& of) {
-    if (of.voters == 0) return in.number(of.ballots);
-    const std::optional<rational> cast[] = {rational(of.ballots)};
-    return escaped(in(words::n_of_m, in.number(of.ballots), in.number(of.voters))) + " (" +
-        in.percent(to_percents(cast, rational(of.voters)).front()) + ")";
-}
-
-std::string channels_text(const voice& in, const channels& by) {
-    if (by.hands + by.tablet == 0) return {};
-    std::string text;
-    const auto tell = [&](std::uint64_t many, const std::string& said) {
-        if (many > 0) text.append(text.empty() ? "" : " · ").append(said);
-    };
-    tell(by.phone, in(words::channel_phone, rational(by.phone)));
-    tell(by.hands, in(words::channel_hands, rational(by.hands)));
-    tell(by.tablet, in(words::channel_tablet, in.number(by.tablet)));
-    return text;
-}
 
 std::string vote_sheet(
     const voice& in, const minutes& told, const std::vector<history_line>& history, const decision& of) {

@@ -66,9 +66,7 @@ thead .num{white-space:normal}
 .facts b{color:var(--ink);font-weight:600}
 .facts span{display:inline-block}
 .facts bdi{display:inline}
-.void{margin-block-start:4px;color:var(--warn);font-weight:600}
-.amended{margin-block-start:4px}
-.history-title{margin-block-start:18px;break-after:avoid}
+.notice{margin-block-start:4px;color:var(--warn);font-weight:600}
 .history{margin-block:4px;padding-inline-start:20px;font-size:.92em}
 .history li{margin-block-start:4px;break-inside:avoid}
 .why{margin-block-start:5px;font-size:12.5px}

@@ -1,11 +1,11 @@
 // The tables of a result: a line for each option, with its picture, its figures, and those of the stakeholder groups
 // beside them where the page is wide enough, else in a table of their own.
 #include "server/export/accent.hpp"
-#include "server/export/chart_text.hpp"
+#include "server/export/content/chart_text.hpp"
 #include "server/export/html.hpp"
 #include "server/export/html/pictures.hpp"
 #include "server/export/html/report_parts.hpp"
-#include "server/export/sheet_text.hpp"
+#include "server/export/content/sheet_text.hpp"
 #include "server/export/words.hpp"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #include "server/export/html.hpp"
 #include "server/export/html/report_parts.hpp"
-#include "server/export/strategy.hpp"
+#include "server/export/html/strategy_html.hpp"
 
 namespace sawt::exporting {
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "server/export/ooxml/package.hpp"
-#include "server/export/result_chart.hpp"
+#include "server/export/content/result_chart.hpp"
 
 #include <string>
 

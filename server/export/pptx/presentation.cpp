@@ -1,18 +1,17 @@
 #include "server/export/pptx/presentation.hpp"
 
 #include "server/export/accent.hpp"
-#include "server/export/annulled.hpp"
-#include "server/export/chart_text.hpp"
+#include "server/export/content/chart_text.hpp"
 #include "server/export/docx/document_runs.hpp"
 #include "server/export/html.hpp"
 #include "server/export/image_type.hpp"
 #include "server/export/ooxml/chart.hpp"
 #include "server/export/pptx/slide_master.hpp"
-#include "server/export/sheet_text.hpp"
-#include "server/export/strategy_parts.hpp"
-#include "server/export/swot_analysis.hpp"
+#include "server/export/content/sheet_text.hpp"
+#include "server/export/content/strategy_parts.hpp"
+#include "server/export/content/swot_analysis.hpp"
 #include "server/export/text_length.hpp"
-#include "server/export/vote_notes.hpp"
+#include "server/export/content/slide_outline.hpp"
 #include "server/export/words.hpp"
 
 #include <fmt/format.h>
@@ -73,15 +72,16 @@ public:
     }
 
     // With a heading, the vote's question moves to the note.
-    void add_vote(const minutes& told, const decision& of, std::optional<word> heading) {
+    void add_vote(const content::vote_slide& slide) {
+        const decision& of = *slide.vote;
+        const std::optional<word> heading = slide.heading;
         const std::string title = heading ? std::string(in_(*heading)) : in_.text(of.plan.title);
         const std::string facts =
             (heading ? quoted_name(in_, shortened(in_.text(of.plan.title), question_length_max)) + " · " : "") +
             result_facts(in_, of);
         const std::vector<result_chart> charts = result_charts(in_, of, accent_, rows_on_slide(of));
         std::vector<std::string> remarks = charts.empty() ? std::vector<std::string>{} : chart_remarks(in_, of);
-        for (void_note& note : void_notes(in_, of)) remarks.push_back(std::move(note.text));
-        for (const std::string& note : brief_notes(in_, told, of)) remarks.push_back(shortened(note, note_length_max));
+        for (const std::string& note : slide.notes) remarks.push_back(shortened(note, note_length_max));
         std::string sentences;
         for (const std::string& remark : remarks)
             sentences.append(sentences.empty() ? "" : sentences.ends_with('.') ? " " : ". ").append(remark);
@@ -286,43 +286,16 @@ private:
     std::size_t slides_ = 0, charts_ = 0;
 };
 
-// What a vote is to the strategy; nothing if it is only its own question.
-std::optional<word> strategy_heading(const decision& of, const minutes& told) {
-    const strategy_plan& plan = told.strategy.plan;
-    if (plan.objectives.empty()) return std::nullopt;
-    if (of.plan.id == plan.item) return words::document_priorities;
-    if (of.plan.options.empty()) return words::document_room_ideas;
-    const auto is_project = [&](const option& one) {
-        const decision* source = one.from.empty() ? nullptr : told.of(one.from.front().item);
-        return source != nullptr && is_by_tables(source->plan);
-    };
-    if (decides(of.plan) && std::ranges::any_of(of.plan.options, is_project))
-        return is_budget(of.plan) ? words::document_budget : words::document_selection;
-    return std::nullopt;
-}
-
 }  // namespace
 
 ooxml::package results_presentation(const voice& in, const minutes& told) {
-    strategy about = strategy_of(in, told.strategy, false);
-    about.logos = logos_of(in, told.plan.look, told.images);
-    if (told.ends_early) about.warning = in(words::ends_early, in.number(told.entries));
-    slide_writer slides(in, about);
+    const content::slide_outline outline = content::slide_outline_of(in, told);
+    slide_writer slides(in, outline.cover);
     slides.add_title();
-    const strategy_plan plan = plan_in_language(in, told.strategy);
-    const bool is_strategy = !plan.objectives.empty();
-    if (is_strategy) slides.add_summary(written_summary(in, told.strategy, plan));
-    slides.add_swot(swot_analysis_of(in, told));
-    for (const decision& one : told.decisions) {
-        const bool is_left_out =
-            collects_swot(one.plan) || is_unrelated_poll(told, one.plan) || (is_strategy && one.plan.runoff_of);
-        if (has_final_result(one) && !is_left_out) slides.add_vote(told, one, strategy_heading(one, told));
-    }
-    slides.add_table(adopted_priorities(in, plan));
-    strategy_part projects = chosen_projects(in, plan);
-    projects.title = in(words::plan_title);
-    projects.table.widths = {6, 32, 20, 16, 26};
-    slides.add_table(projects);
+    if (outline.summary) slides.add_summary(*outline.summary);
+    slides.add_swot(outline.swot);
+    for (const content::vote_slide& vote : outline.votes) slides.add_vote(vote);
+    for (const strategy_part& table : outline.tables) slides.add_table(table);
     return std::move(slides).finish();
 }
 

@@ -1,7 +1,7 @@
 // The results as a PowerPoint file: a title slide, each vote with an editable chart, the priorities and the plan. Pure.
 #pragma once
 
-#include "server/export/minutes.hpp"
+#include "server/export/content/minutes.hpp"
 #include "server/export/ooxml/package.hpp"
 #include "server/export/voice.hpp"
 

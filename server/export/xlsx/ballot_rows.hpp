@@ -2,7 +2,7 @@
 // Text is always an inline string, so no cell is a formula and no table of strings grows. Pure; one owner.
 #pragma once
 
-#include "server/export/log_table.hpp"
+#include "server/export/content/log_table.hpp"
 
 #include <cstdint>
 #include <string>

@@ -3,8 +3,8 @@
 // Wraps libxlsxwriter, which writes files. Blocks.
 #pragma once
 
-#include "server/export/log_table.hpp"
-#include "server/export/minutes.hpp"
+#include "server/export/content/log_table.hpp"
+#include "server/export/content/minutes.hpp"
 #include "server/export/voice.hpp"
 #include "server/platform/file.hpp"
 

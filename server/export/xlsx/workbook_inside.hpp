@@ -4,7 +4,7 @@
 #pragma once
 
 #include "server/export/html/report.hpp"
-#include "server/export/result_chart.hpp"
+#include "server/export/content/result_chart.hpp"
 #include "server/export/xlsx/workbook.hpp"
 
 #include <xlsxwriter.h>

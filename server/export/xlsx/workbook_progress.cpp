@@ -1,5 +1,5 @@
 // The progress of projects in the workbook: columns of the plan's sheet, and a sheet with the timeline.
-#include "server/export/plan_progress.hpp"
+#include "server/export/content/plan_progress.hpp"
 #include "server/export/words.hpp"
 #include "server/export/xlsx/workbook_inside.hpp"
 

@@ -1,15 +1,17 @@
 // The sheets of what was decided: decisions, results with their charts, turnout by group, the agenda.
-#include "server/export/annulled.hpp"
-#include "server/export/chart_text.hpp"
+#include "server/export/content/annulled.hpp"
+#include "server/export/content/chart_text.hpp"
 #include "server/export/html.hpp"
-#include "server/export/objective_text.hpp"
-#include "server/export/plan_progress.hpp"
-#include "server/export/sheet_text.hpp"
-#include "server/export/strategy.hpp"
+#include "server/export/content/objective_text.hpp"
+#include "server/export/content/plan_progress.hpp"
+#include "server/export/content/sheet_text.hpp"
+#include "server/export/content/strategy.hpp"
 #include "server/export/text_length.hpp"
-#include "server/export/vote_notes.hpp"
+#include "server/export/content/notice_text.hpp"
 #include "server/export/words.hpp"
 #include "server/export/xlsx/workbook_inside.hpp"
+#include "server/export/content/participation_text.hpp"
+#include "server/export/content/strategy_parts.hpp"
 
 #include <algorithm>
 
@@ -25,6 +27,8 @@ constexpr std::size_t lines_max = 20;  // of one row
 // How many lines a wrapped text takes. Nobody measures it for us: programs that open a sheet keep rows at one line
 // unless told.
 std::size_t lines_of(std::string_view text, std::size_t width) {
+    if (const std::size_t end = text.find('\n'); end != std::string_view::npos)
+        return lines_of(text.substr(0, end), width) + lines_of(text.substr(end + 1), width);
     const std::size_t characters = width_of(text);
     return std::max<std::size_t>(
         1, (characters + characters / 8 + width - 1) / width);  // an eighth more, for words that go over
@@ -47,7 +51,7 @@ const decision_column decision_columns[] = {{words::number_sign, 5}, {words::que
     {words::opened, 17, false, true}, {words::closed, 17, false, true}, {words::abstentions, 11}, {words::invalid, 11},
     {words::counted, 11}, {words::replaced, 11}, {words::refused, 11}, {words::weight, 11}, {words::void_column, 30},
     {words::secrecy, 15}, {words::method, 22}, {words::rule, 40}, {words::what_decided, 40}, {words::margin, 40},
-    {words::tie, 40}, {words::robust, 40}};
+    {words::tie, 40}, {words::robust, 40}, {words::turnout_basis, 30}, {words::history, 60}};
 
 }  // namespace
 
@@ -80,7 +84,9 @@ void workbook::inside::write_decisions() {
         const auto when = [&](const std::optional<step>& did) { moment(on, row, column++, did ? did->at : 0); };
         count(one.number);
         say(in.text(one.plan.title), one.is_void() ? struck : wrapped);
-        say(marked_if_unofficial(in, one, outcome_text(in, one)), one.stands ? wrapped_strong : wrapped);
+        std::vector<std::string> result = content::notice_texts(in, one.notices, notice_prominence::beside);
+        result.insert(result.begin(), outcome_text(in, one));
+        say(joined(result, "\n"), one.stands ? wrapped_strong : wrapped);
         count(one.ballots);
         count(one.voters);
         if (one.voters > 0) share(on, row, column, rational(one.ballots, one.voters));
@@ -99,6 +105,8 @@ void workbook::inside::write_decisions() {
         say(std::string(method_name(in, one.plan.method)));
         for (const local_text* why : {&one.why.how, &one.why.decided, &one.why.margin, &one.why.tie, &one.why.robust})
             say(in.text(*why));
+        say(std::string(content::turnout_basis_text(in, one)));
+        say(joined(content::notice_texts(in, one.notices, notice_prominence::details), "\n"));
         worksheet_set_row(on, row, line_height * static_cast<double>(std::min(lines, lines_max)), nullptr);
     }
     worksheet_autofilter(on, 0, 0, row, static_cast<lxw_col_t>(names.size() - 1));
@@ -114,12 +122,10 @@ void workbook::inside::write_plan() {
     if (plan.objectives.empty() && plan.not_adopted.empty() && !has_adoption) return;
     lxw_worksheet* on = sheet(std::string(in(words::sheet_plan)));
     // That column counts people. With weights, other sheets have different numbers under "Votes".
-    const bool has_weights =
-        std::ranges::any_of(told.decisions, [](const decision& one) { return !one.plan.weighting.weights.empty(); });
     std::vector<std::pair<word, double>> columns{{words::number_sign, 5}, {words::plan_objective, 36},
         {words::plan_support, 10}, {words::plan_activity, 40}, {words::plan_lead, 24}, {words::plan_with, 24},
         {words::plan_first_step, 32}, {words::plan_by, 16}, {words::plan_cost, 26}, {words::plan_sign, 32},
-        {has_weights ? words::plan_supporters : words::plan_votes, 12}, {words::plan_chosen, 12}};
+        {told.has_weights ? words::plan_supporters : words::plan_votes, 12}, {words::plan_chosen, 12}};
     if (plan.is_tracked)
         columns.insert(columns.end(),
             {{words::report_status, 14}, {words::report_overdue, 11}, {words::report_updated, 17},
@@ -182,13 +188,13 @@ void workbook::inside::write_results() {
         const std::string round = one.rounds > 1
             ? " · " + in(words::round, in.number(std::uint64_t{one.round}), in.number(std::uint64_t{one.rounds}))
             : "";
-        text(on, row++, 0,
-            marked_if_unofficial(in, one, in.number(one.number) + ". " + in.text(one.plan.title) + round),
+        text(on, row++, 0, in.number(one.number) + ". " + in.text(one.plan.title) + round,
             one.is_void() ? struck_title : title);
-        for (const void_note& note : void_notes(in, one)) text(on, row++, 0, without_isolates(note.text), strong);
-        if (const std::string note = decision_note(in, one); !note.empty()) text(on, row++, 0, without_isolates(note));
-        for (const std::string& caution : vote_cautions(in, told, one))
-            text(on, row++, 0, without_isolates(caution), strong);
+        if (const std::string note = content::conditions_text(in, one); !note.empty())
+            text(on, row++, 0, without_isolates(note));
+        for (const notice& each : one.notices)
+            text(on, row++, 0, without_isolates(content::notice_text(in, each)),
+                each.prominence == notice_prominence::beside ? strong : plain);
         text(on, row++, 0, method_name(in, one.plan.method));
         if (const std::string outcome = outcome_text(in, one); !outcome.empty())
             text(on, row++, 0, without_isolates(outcome), strong);

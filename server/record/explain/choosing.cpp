@@ -2,6 +2,8 @@
 // words.
 #include "telling.hpp"
 
+#include "server/record/results/shares.hpp"
+
 namespace sawt {
 
 namespace {
@@ -11,7 +13,8 @@ sentence first_with_share(const facts& f, std::uint32_t option, say shared, std:
     if (!score) return {say::first, {{"a", f.name(option)}}};
     const rational& base = f.total().base;
     if (base <= 0) return {say::first_with, {{"a", f.name(option)}, {"x", *score}}, unit};
-    return {shared, {{"a", f.name(option)}, {"x", *score}, {"base", base}, {"share", percent{*score / base}}}, unit};
+    const percent share{*score / base, shares_of(f.total()), f.number("majority")};
+    return {shared, {{"a", f.name(option)}, {"x", *score}, {"base", base}, {"share", share}}, unit};
 }
 
 sentence with_score(const facts& f, std::uint32_t option, std::string_view unit) {

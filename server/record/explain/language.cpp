@@ -66,7 +66,7 @@ bool speaker::write(std::string& into, const sentence& what, std::string_view pl
     }
     if (const auto* share = std::get_if<percent>(&found->is)) {
         into.append(numbers_.percent_before)
-            .append(written(to_percent(share->of_one), numbers_))
+            .append(written(to_percent(share->of_one, {share->others, share->threshold}), numbers_))
             .append(numbers_.percent);
         return true;
     }

@@ -20,6 +20,8 @@ enum class say : std::uint8_t {
 
 struct percent {
     rational of_one;
+    std::vector<rational> others{};  // as in percent_context
+    std::optional<rational> threshold{};
 };
 
 struct sentence;

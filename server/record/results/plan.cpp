@@ -2,10 +2,13 @@
 
 #include "server/record/counting/exact_json.hpp"
 #include "server/record/counting/params.hpp"
+#include "server/record/results/plan_priorities.hpp"
 #include "server/record/results/plan_projects.hpp"
+#include "server/record/results/shares.hpp"
 
 #include <sawt/explain.hpp>
-#include <sawt/purpose.hpp>
+#include <sawt/participation.hpp>
+#include <sawt/role.hpp>
 
 #include <nlohmann/json.hpp>
 
@@ -17,46 +20,6 @@ namespace sawt {
 namespace {
 
 using nlohmann::json;
-
-// Its options are projects that tables wrote, or some that were chosen from them.
-bool is_on_projects(const workshop& of, const item& vote, int votes_between = 4) {
-    return std::any_of(vote.options.begin(), vote.options.end(), [&](const option& one) {
-        return std::any_of(one.from.begin(), one.from.end(), [&](const option_source& from) {
-            const item_state* source = of.find(from.item);
-            return source != nullptr &&
-                (is_by_tables(source->plan) ||
-                    (votes_between > 0 && is_on_projects(of, source->plan, votes_between - 1)));
-        });
-    });
-}
-
-// The priorities are what working groups work on. Without those, they are the vote on priorities that adopted most:
-// one that says it is such a vote before one that only looks like it, and of equal ones the first.
-const item_state* priorities_of(const workshop& of, const round_filter& admits) {
-    for (const auto& it : of.items()) {
-        if (!is_by_tables(it->plan)) continue;
-        // After a vote was repeated, some tables may still come from the annulled one.
-        const item_state* basis = it->plan.based_on ? of.find(it->plan.based_on->item) : nullptr;
-        if (basis != nullptr && basis->standing() != nullptr && basis->plan.in_favour.empty()) return basis;
-        for (const option& table : it->plan.options)
-            for (const option_source& from : table.from)
-                if (const item_state* source = of.find(from.item); source != nullptr && source->plan.in_favour.empty())
-                    return source;
-    }
-    const item_state* most = nullptr;
-    std::pair<bool, std::size_t> best;
-    for (const auto& it : of.items()) {
-        const bool is_candidate = !it->rounds.empty() && sets_priorities(it->plan) && !is_by_tables(it->plan) &&
-            !is_on_projects(of, it->plan);
-        const auto vote = is_candidate ? held(of, *it, admits) : std::nullopt;
-        if (!vote || vote->decided.options.empty()) continue;
-        const std::pair claim(it->plan.priorities.has_value(), vote->decided.options.size());
-        if (claim <= best) continue;
-        most = it.get();
-        best = claim;
-    }
-    return most;
-}
 
 // A poll adopts nothing, so its objectives are the options that the facilitator gave to working groups, best first.
 std::vector<std::string> carried_from_poll(const workshop& of, const held_vote& poll) {
@@ -84,8 +47,7 @@ std::vector<local_text> answered_lines(const workshop& of, const option& one) {
         for (const auto* part : {&it->plan.lines.strengths, &it->plan.lines.weaknesses, &it->plan.lines.opportunities,
                  &it->plan.lines.threats})
             for (const swot_line& line : *part)
-                if (std::find(one.answers.begin(), one.answers.end(), line.id) != one.answers.end() &&
-                    !is_swot_prompt(line.text.in("")))
+                if (std::find(one.answers.begin(), one.answers.end(), line.id) != one.answers.end() && !line.is_prompt)
                     lines.push_back(line.text);
     return lines;
 }
@@ -135,15 +97,37 @@ bool has_no_voter(const item_state& it) {
         std::none_of(rounds.begin(), rounds.end(), [](const vote_round& one) { return one.has_ballots(); });
 }
 
+void add_cost(std::optional<cost_band>& total, const cost_band& cost) {
+    if (!total) total = cost_band{0, rational(0)};
+    total->above += cost.above;
+    total->upto = total->upto && cost.upto ? std::optional<rational>(*total->upto + *cost.upto) : std::nullopt;
+}
+
+void add_totals(strategy_plan& plan) {
+    for (const plan_objective& objective : plan.objectives)
+        for (const plan_project& one : objective.projects) {
+            if (!one.is_planned) continue;
+            const bool is_dropped = one.status() == project_status::dropped;
+            if (is_dropped) ++plan.dropped_projects;
+            ++(one.cost ? plan.projects_with_cost : plan.projects_without_cost);
+            if (one.cost) add_cost(plan.cost, *one.cost);
+            if (one.cost && !is_dropped) add_cost(plan.remaining_cost, *one.cost);
+        }
+    if (plan.dropped_projects == 0)
+        plan.remaining_cost.reset();
+    else if (plan.cost && !plan.remaining_cost)
+        plan.remaining_cost = cost_band{0, rational(0)};
+}
+
 class planner {
 public:
     planner(const workshop& of, const round_filter& admits)
         : of_(of), admits_(admits), tables_(working_tables(of, admits)) {}
 
     strategy_plan make() {
-        const item_state* priorities = priorities_of(of_, admits_);
-        auto vote = priorities == nullptr ? std::nullopt : held(of_, *priorities, admits_);
-        if (vote) add_adopted(*vote);
+        const std::vector<held_vote> votes = priority_votes(of_, admits_);
+        if (!votes.empty()) describe(votes.front());
+        for (const held_vote& vote : votes) add_adopted(vote);
         add_themes();
         for_each_priority(plan_, [&](plan_objective& priority) {
             chosen_first(priority.projects);
@@ -151,11 +135,14 @@ public:
                 plan_.is_tracked = plan_.is_tracked || (!one.is_void && !one.timeline.empty());
         });
         number_projects();
-        add_costs();
+        mark_planned();
+        add_budgets();
+        add_totals(plan_);
+        add_notices();
         add_loose_projects();
-        if (vote) {
-            for (const option& one : priorities->plan.options) add_if_undecided(*vote, one);
-            if (decides(priorities->plan)) add_contradictions(*vote);
+        for (const held_vote& vote : votes) {
+            for (const option& one : vote.it->plan.options) add_if_undecided(vote, one);
+            if (decides(vote.it->plan)) add_contradictions(vote);
         }
         for (const auto& it : of_.items())
             if (has_no_voter(*it)) leave(plan_loose_end::kind::no_ballots, it->plan.title);
@@ -164,15 +151,20 @@ public:
     }
 
 private:
-    void add_adopted(const held_vote& vote) {
+    void describe(const held_vote& vote) {
+        const round_turnout cast = turnout_of(of_, *vote.it, *vote.round);
         plan_.item = vote.it->plan.id;
         plan_.round = vote.round->number;
         plan_.check = vote.round->check;
-        plan_.ballots = vote.counted.cast.ballots;
-        plan_.voters = of_.could_vote(*vote.it, *vote.round).all;
+        plan_.ballots = cast.ballots;
+        plan_.voters = cast.voters;
         plan_.counts_points = traits_of(vote.it->plan.method)->unit == "points";
         plan_.is_weighted = !vote.it->plan.weighting.weights.empty();
         plan_.equal = explain(of_.plan(), vote.it->plan, vote.counted).equal;
+    }
+
+    void add_adopted(const held_vote& vote) {
+        plan_.priority_votes.push_back(vote.it->plan.id);
         for (const std::string& id : decides(vote.it->plan) ? vote.decided.options : carried_from_poll(of_, vote))
             add_objective(vote, id);
     }
@@ -195,8 +187,15 @@ private:
         const method_traits* traits = traits_of(vote.it->plan.method);
         const auto& scores = vote.counted.total.scores;  // none where a count goes by rounds
         const auto score = option < scores.size() ? scores[option] : std::nullopt;
-        if (traits->has_shares && score && vote.counted.total.base > 0)
+        if (traits->has_shares && score && vote.counted.total.base > 0) {
+            const std::vector<rational> shares = shares_of(vote.counted.total);
             objective.share = *score / vote.counted.total.base;
+            objective.percent = to_percent(*objective.share, {shares, required_majority(vote.it->plan)});
+        }
+        objective.item = vote.it->plan.id;
+        objective.ballots = vote.round->ballots_told();
+        objective.counts_points = traits->unit == "points";
+        objective.is_weighted = !vote.it->plan.weighting.weights.empty();
         objective.people = supporters(vote, option);
         objective.answers = answered_lines(of_, one);
         objective.tied_with = passed_over_for(vote, id);
@@ -291,28 +290,32 @@ private:
         plan_.budgets.push_back(std::move(budget));
     }
 
-    void add_costs() {
+    void mark_planned() {
+        each_project([&](const plan_project& one) { plan_.has_chosen = plan_.has_chosen || one.is_chosen; });
+        for (plan_objective& objective : plan_.objectives)
+            for (plan_project& one : objective.projects)
+                one.is_planned = !one.is_void && (one.is_chosen || !plan_.has_chosen);
+    }
+
+    void add_budgets() {
         for (const auto& it : of_.items())
             if (is_by_tables(it->plan)) plan_.money = json::parse(it->plan.params).value("money", std::string{});
         for (const auto& it : of_.items())
-            if (is_budget(it->plan) && is_on_projects(of_, it->plan)) add_budget(*it);
-        each_project([&](const plan_project& one) { plan_.has_chosen = plan_.has_chosen || one.is_chosen; });
-        each_project([&](const plan_project& one) {
-            if (plan_.has_chosen && !one.is_chosen) return;
-            if (!one.cost) {
-                ++plan_.projects_without_cost;
-                return;
-            }
-            ++plan_.projects_with_cost;
-            const bool is_first = !plan_.cost;
-            cost_band& all = is_first ? plan_.cost.emplace() : *plan_.cost;
-            if (is_first) all.upto = rational(0);
-            all.above += one.cost->above;
-            if (all.upto && one.cost->upto)
-                *all.upto += *one.cost->upto;
-            else
-                all.upto.reset();
-        });
+            if (is_budget(it->plan) && role_of(of_, *it) == item_role::funding) add_budget(*it);
+    }
+
+    void add_notices() {
+        for (const auto& it : of_.items()) {
+            const vote_round* round = it->rounds.empty() ? nullptr : official_round(*it, admits_);
+            if (round == nullptr || it->plan.runoff_of) continue;
+            const item_role role = role_of(of_, *it);
+            const auto& priorities = plan_.priority_votes;
+            if (role != item_role::projects && role != item_role::funding &&
+                std::find(priorities.begin(), priorities.end(), it->plan.id) == priorities.end())
+                continue;
+            if (auto notices = notices_of(of_, *it, *round, notice_audience::room); !notices.empty())
+                plan_.notices.push_back({it->plan.id, it->plan.title, std::move(notices)});
+        }
     }
 
     bool asks_cost(const plan_project& one) const {
@@ -324,7 +327,7 @@ private:
         for (const plan_objective& objective : plan_.objectives)
             if (objective.projects.empty() && objective.annulled.empty()) leave(kind::no_project, objective.text);
         each_project([&](const plan_project& one) {
-            if (plan_.has_chosen && !one.is_chosen) return;
+            if (!one.is_planned) return;
             if (one.lead.empty()) leave(kind::no_lead, name_of(one));
             if (one.by.empty()) leave(kind::no_date, name_of(one));
             if (!one.cost && asks_cost(one)) leave(kind::no_cost, name_of(one));
@@ -351,7 +354,7 @@ private:
         }
     }
 
-    // Only where options are linked to the SWOT at all. A line that is a question is a prompt, not a finding.
+    // Only where options are linked to the SWOT at all.
     void add_unanswered() {
         const bool is_linked = std::any_of(of_.items().begin(), of_.items().end(), [](const auto& it) {
             const auto& options = it->plan.options;
@@ -364,8 +367,7 @@ private:
         for (const auto& it : of_.items())
             for (const auto* part : {&it->plan.lines.weaknesses, &it->plan.lines.threats})
                 for (const swot_line& line : *part)
-                    if (!is_swot_prompt(line.text.in("")) &&
-                        std::find(answered.begin(), answered.end(), line.text) == answered.end())
+                    if (!line.is_prompt && std::find(answered.begin(), answered.end(), line.text) == answered.end())
                         leave(plan_loose_end::kind::unanswered, line.text);
     }
 
@@ -377,8 +379,6 @@ private:
 };
 
 }  // namespace
-
-bool is_swot_prompt(std::string_view line) { return line.ends_with('?') || line.ends_with("؟"); }
 
 bool is_budget(const item& vote) {
     const method_traits* traits = traits_of(vote.method);
@@ -396,6 +396,8 @@ strategy_plan plan_of(const workshop& of) { return plan_of(of, {}); }
 
 strategy_plan without_progress(strategy_plan plan) {
     plan.is_tracked = false;
+    plan.dropped_projects = 0;
+    plan.remaining_cost.reset();
     for_each_priority(plan, [](plan_objective& priority) {
         for (plan_project& one : priority.projects) {
             one.timeline.clear();

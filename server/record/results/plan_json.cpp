@@ -39,9 +39,13 @@ json project_json(const plan_project& one, bool with_names) {
     if (one.adopted_by) project["adopted_by"] = *one.adopted_by;
     if (one.is_void) project["void"] = true;
     if (one.is_chosen) project["chosen"] = true;
+    if (one.is_planned) project["planned"] = true;
+    if (const auto& funding = one.funding; funding && one.is_chosen)
+        project["funding"] = {{"amount", exact_json(funding->amount)}, {"money", funding->money}};
     if (one.votes > 0) project["votes"] = one.votes;
     if (!one.helpers.empty()) project["helpers"] = one.helpers.size();
-    if (with_names && !one.helpers.empty()) project["names"] = one.helpers;
+    for (const std::string& name : one.helpers)
+        if (with_names && !name.empty()) project["names"].push_back(name);
     return project;
 }
 
@@ -56,10 +60,14 @@ json runoff_json(const plan_runoff& runoff) {
     return object;
 }
 
-json objective_json(const plan_objective& one, bool with_names) {
+json objective_json(const strategy_plan& plan, const plan_objective& one, bool with_names) {
     json objective{{"option", one.option}, {"text", to_json(one.text)}, {"projects", json::array()}};
     if (!one.annulled.empty()) objective["void"] = to_json(one.annulled);
     if (one.share) objective["share"] = exact_json(*one.share);
+    if (one.share) objective["percent"] = one.percent.whole + (one.percent.part.empty() ? "" : "." + one.percent.part);
+    if (!one.item.empty() && one.item != plan.item)
+        objective["vote"] = {
+            {"item", one.item}, {"ballots", one.ballots}, {"points", one.counts_points}, {"weighted", one.is_weighted}};
     if (one.people > 0) objective["people"] = one.people;
     if (one.ideas > 0) objective["ideas"] = one.ideas;
     for (const local_text& line : one.answers) objective["answers"].push_back(to_json(line));
@@ -78,14 +86,18 @@ json to_json(const strategy_plan& plan, bool with_names) {
     if (!plan.money.empty()) told["money"] = plan.money;
     if (plan.cost) told["cost"] = band_json(*plan.cost);
     if (plan.projects_without_cost > 0) told["uncosted"] = plan.projects_without_cost;
+    if (plan.dropped_projects > 0) told["dropped"] = plan.dropped_projects;
+    if (plan.remaining_cost) told["remaining_cost"] = band_json(*plan.remaining_cost);
     told["covers"] = plan.has_chosen ? "chosen" : "all";
     if (plan.counts_points) told["points"] = true;
     if (plan.is_weighted) told["weighted"] = true;
     if (plan.is_tracked) told["tracked"] = true;
     told["costed"] = plan.projects_with_cost;
     if (!plan.equal.empty()) told["equal"] = to_json(plan.equal);
-    for (const plan_objective& one : plan.objectives) told["objectives"].push_back(objective_json(one, with_names));
-    for (const plan_objective& one : plan.not_adopted) told["not_adopted"].push_back(objective_json(one, with_names));
+    for (const plan_objective& one : plan.objectives)
+        told["objectives"].push_back(objective_json(plan, one, with_names));
+    for (const plan_objective& one : plan.not_adopted)
+        told["not_adopted"].push_back(objective_json(plan, one, with_names));
     for (const plan_loose_end& end : plan.open)
         told["open"].push_back({{"is", name_of(end.is)}, {"text", to_json(end.text)}});
     return told;

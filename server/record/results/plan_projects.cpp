@@ -2,17 +2,17 @@
 
 #include "server/record/counting/exact_cost.hpp"
 #include "server/record/counting/params.hpp"
-#include "server/record/counting/word_terms.hpp"
+#include "server/record/state/legacy_roles.hpp"
 #include "server/record/state/project_editing.hpp"
+#include "server/record/state/spelling.hpp"
 
 #include <sawt/content.hpp>
-#include <sawt/purpose.hpp>
+#include <sawt/role.hpp>
 
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
 #include <array>
-#include <set>
 
 namespace sawt {
 
@@ -42,25 +42,6 @@ std::optional<cost_band> cost_range(const item& vote, const std::string& answer)
     if (band > 0) cost.above = bounds[band - 1].get<std::int64_t>();
     if (band < bounds.size()) cost.upto = rational(bounds[band].get<std::int64_t>());
     return cost;
-}
-
-std::set<std::string> title_words(const project_answers& answers) {
-    const std::string title = term_of(answer_to(answers, answers.contains("what") ? "what" : "step")).value_or("");
-    std::set<std::string> words;
-    for (std::size_t from = 0; from < title.size();) {
-        const std::size_t to = std::min(title.find(' ', from), title.size());
-        words.insert(title.substr(from, to - from));
-        from = to + 1;
-    }
-    return words;
-}
-
-// A table may polish a title after the vote. If half of its words or fewer remain, it counts as another project.
-bool is_same_project(const project_answers& voted_on, const project_answers& now) {
-    const auto old_words = title_words(voted_on), new_words = title_words(now);
-    const auto kept = std::count_if(
-        old_words.begin(), old_words.end(), [&](const std::string& word) { return new_words.contains(word); });
-    return old_words.empty() || 2 * static_cast<std::size_t>(kept) > old_words.size();
 }
 
 // Collects the projects of one `sheets` vote.
@@ -124,8 +105,12 @@ private:
         const bool is_retitled =
             is_edited && (edit->second.title_entry != 0 || edit->second.hidden_answers.contains("what"));
         std::vector<ballot_option> same, replaced;
-        for (const ballot_option& one : options_from(round, id))
-            (is_retitled || is_same_project(one.carried->answers, shown) ? same : replaced).push_back(one);
+        const auto stated_id = stated_project_id(round, id);
+        for (const ballot_option& one : options_from(round, id)) {
+            const bool is_same = stated_id ? stated_id == one.carried->id && !shown.empty()
+                                           : is_retitled || legacy::is_same_project(one.carried->answers, shown);
+            (is_same ? same : replaced).push_back(one);
+        }
         if (!replaced.empty())
             if (auto voted_on = shown_answers(round, id, replaced.front().carried->answers); !voted_on.empty()) {
                 into.push_back(with_votes(make(id, voted_on), replaced, true));
@@ -147,7 +132,14 @@ private:
         project.original_cost = cost_range(it_.plan, answer_to(project.original, "cost"));
         const bool keeps_title = is_retitled &&
             (!shown.contains("what") || same.empty() || edit->second.title_entry > same.back().carried->entry);
-        into.push_back(with_votes(std::move(project), same, !keeps_title));
+        const bool as_worded = !keeps_title && (same.empty() || !is_respelled(*same.back().carried, project.what));
+        into.push_back(with_votes(std::move(project), same, as_worded));
+    }
+
+    // The plan keeps the title that the room voted on, unless the working group only corrected its spelling.
+    static bool is_respelled(const carried_project& voted_on, const std::string& title) {
+        const std::string before = answer_to(voted_on.answers, "what");
+        return before != title && differs_only_in_spelling(before, title);
     }
 
     static project_answers original_answers(
@@ -189,8 +181,11 @@ private:
                 });
                 if (!is_linked) continue;
                 if (const auto& result = result_of(*vote)) {
-                    take_vote(project, *result, place, as_worded);
-                    if (is_budget(vote->plan) && !result->decided.options.empty())
+                    const item_role role = role_of(state_, *vote);
+                    if (role == item_role::volunteers) take_volunteers(project, *result, place);
+                    if (role == item_role::projects || role == item_role::funding)
+                        take_selection(project, *result, place, as_worded);
+                    if (role == item_role::funding && !result->decided.options.empty())
                         budgets.emplace_back(&*result, place);
                 }
                 break;
@@ -219,19 +214,22 @@ private:
             project.cost = cost_band{amount, amount};
     }
 
-    // A named vote asks who will help; any other vote chooses.
-    void take_vote(plan_project& project, const held_vote& vote, std::uint32_t place, bool as_worded) const {
+    static void take_selection(plan_project& project, const held_vote& vote, std::uint32_t place, bool as_worded) {
         const option& one = vote.it->plan.options[place];
-        if (vote.it->plan.ballots != secrecy::named) {
-            const bool is_adopted = vote.decided.adopts(one.id);
-            if (is_adopted || !project.is_chosen) project.votes = supporters(vote, place);
-            project.is_chosen = project.is_chosen || is_adopted;
-            if (as_worded) take_wording(project, one.text);
-            return;
-        }
+        const bool is_adopted = vote.decided.adopts(one.id);
+        if (is_adopted || !project.is_chosen) project.votes = supporters(vote, place);
+        project.is_chosen = project.is_chosen || is_adopted;
+        if (as_worded) take_wording(project, one.text);
+    }
+
+    void take_volunteers(plan_project& project, const held_vote& vote, std::uint32_t place) const {
+        const bool is_named = vote.it->plan.ballots == secrecy::named;
         vote.round->ballots.each([&](std::string_view voter, const kept_ballot& kept) {
+            if (vote.round->excluded.contains(voter) || !supports_option(*vote.round, kept, place)) return;
             const auto who = state_.participants().find(std::string(voter));
-            if (supports_option(*vote.round, kept, place) && who != state_.participants().end())
+            if (!is_named)
+                project.helpers.emplace_back();
+            else if (who != state_.participants().end())
                 project.helpers.push_back(
                     who->second.card == 0 ? who->second.name : "#" + std::to_string(who->second.card));
         });

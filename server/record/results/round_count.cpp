@@ -27,24 +27,17 @@ std::string with_shift(const std::string& more, const std::string& shift) {
     return all.dump();
 }
 
-// The best places in their order, ties together, as far as they are asked for, or what won where that is a set. Names,
-// since two counts of words number them differently.
-std::vector<std::vector<std::string>> top_of(const outcome& result, std::size_t places) {
-    const auto name = [&](std::uint32_t option) {
-        return result.terms.empty() ? std::to_string(option) : result.terms[option];
-    };
-    std::vector<std::vector<std::string>> top;
-    std::size_t taken = 0;
+// The options in the best places, or what won where that is a set. Their order among themselves changes nothing that is
+// adopted. Names, since two counts of words number them differently.
+std::set<std::string> top_of(const outcome& result, std::size_t places) {
+    std::set<std::string> top;
     const auto take = [&](std::span<const std::uint32_t> tier) {
-        auto& names = top.emplace_back();
-        for (const auto option : tier) names.push_back(name(option));
-        std::sort(names.begin(), names.end());
-        taken += tier.size();
+        for (const auto option : tier) top.insert(result.terms.empty() ? std::to_string(option) : result.terms[option]);
     };
     if (result.as_set || result.ranking.empty()) take(result.winners);
     if (result.as_set) return top;
     for (const auto& tier : result.ranking)
-        if (taken < places) take(tier);
+        if (top.size() < places) take(tier);
     return top;
 }
 

@@ -116,8 +116,11 @@ void tell_line(const sheet_reading& in, sheet_line& line, std::size_t ranked_low
 // "Adopted: shared online store, by one vote".
 sheet_words adopted(const sheet_reading& in, const verdict& decided, std::size_t named_max) {
     const auto& options = decided.options;
-    if (options.size() > named_max) return {"adopted_many", {{"n", rational(options.size())}}};
-    sheet_words says{"adopted", {{"options", named_options{options}}}};
+    const bool elects = in.vote().role == item_role::election;
+    if (options.size() > named_max)
+        return {elects ? "elected_count" : "adopted_many", {{"n", rational(options.size())}}};
+    sheet_words says{elects ? "elected_names" : "adopted", {{"options", named_options{options}}}};
+    if (elects) return says;
     const bool adds_up = in.unit() == "votes" || in.unit() == "points";
     if (options.size() > 1 || decided.needed || !decided.open.empty() || in.form() != result_form::sums || !adds_up)
         return says;

@@ -1,6 +1,7 @@
 #include <sawt/verdict.hpp>
 
 #include "server/record/counting/exact_json.hpp"
+#include "server/record/counting/params.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -263,6 +264,12 @@ bool decides(const item& vote) {
     if (vote.decides) return *vote.decides;
     const method_traits* traits = traits_of(vote.method);
     return traits != nullptr && traits->decides;
+}
+
+std::optional<rational> required_majority(const item& vote) {
+    const auto params = nlohmann::json::parse(vote.params);
+    const auto majority = params.find("majority");
+    return majority == params.end() ? std::nullopt : read_rational(*majority);
 }
 
 verdict verdict_on(const item& vote, const vote_round& round, const round_result& counted) {

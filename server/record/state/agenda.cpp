@@ -7,6 +7,7 @@
 #include "server/record/state/default_eligible.hpp"
 #include "word_languages.hpp"
 #include "server/record/state/survey.hpp"
+#include "server/record/state/legacy_roles.hpp"
 
 #include <sawt/locales.hpp>
 
@@ -69,8 +70,9 @@ std::vector<swot_line> swot_lines(const std::optional<node>& list, std::set<std:
     if (!list) return all;
     for (std::size_t i = 0; i < list->is_list(options_max).value.size(); ++i) {
         const node from = list->element(i);
-        from.is_object_of({"id", "text"});
+        from.is_object_of({"id", "text", "prompt"});
         swot_line line{from.at("id").id(), text(from.at("text"))};
+        if (const auto prompt = from.maybe("prompt")) line.is_prompt = prompt->yes_or_no();
         take_id(taken, from, line.id);
         all.push_back(std::move(line));
     }
@@ -93,6 +95,14 @@ std::string source_name(const node& from) {
     constexpr std::size_t term_bytes_max = 11'000;
     const std::size_t size = from.value.is_string() ? from.value.get_ref<const std::string&>().size() : 0;
     return size > text_bytes_max && size <= term_bytes_max ? from.value.get<std::string>() : one_text(from);
+}
+
+void read_board(const node& from, item& board) {
+    board.lines = swot(from.at("lines"));
+    const auto role = from.maybe("role");
+    if (!role) return legacy::assume_prompts(board.lines);
+    role->one_of({"swot"});
+    board.role = item_role::swot;
 }
 
 std::vector<option_source> sources(const node& list, std::size_t& so_far) {
@@ -220,10 +230,10 @@ item read_one(const node& from, const std::vector<stakeholder_group>& all_groups
     if (kind == "vote") {
         from.is_object_of({"id", "kind", "title", "note", "options", "method", "params", "secrecy", "results",
             "decides", "shuffle", "seconds", "then", "as", "carries", "batch", "speaker_note", "chart", "outdated",
-            "in_favour", "priorities", "runoff_of", "based_on", "originals"});
+            "in_favour", "priorities", "runoff_of", "based_on", "originals", "role"});
         it.kind = item_kind::vote;
     } else if (kind == "swot") {
-        from.is_object_of({"id", "kind", "title", "note", "lines", "speaker_note", "outdated", "originals"});
+        from.is_object_of({"id", "kind", "title", "note", "lines", "speaker_note", "outdated", "originals", "role"});
         it.kind = item_kind::swot;
     } else {
         from.is_object_of(
@@ -238,7 +248,7 @@ item read_one(const node& from, const std::vector<stakeholder_group>& all_groups
     it.speaker_note = text_or_empty(from.maybe("speaker_note"));
     if (const auto texts = from.maybe("outdated")) it.outdated = read_outdated(*texts);
     if (const auto texts = from.maybe("originals")) it.originals = read_originals(*texts);
-    if (it.kind == item_kind::swot) it.lines = swot(from.at("lines"));
+    if (it.kind == item_kind::swot) read_board(from, it);
     if (it.kind != item_kind::vote) return it;
     read_vote(from, all_groups, it);
     if (const auto results = from.maybe("results")) it.live_results = results->one_of({"live", "hidden"}) == "live";
@@ -305,7 +315,8 @@ std::vector<std::string> read_languages(const node& list) {
 enum class source : std::uint8_t { people, log };
 
 const std::initializer_list<std::string_view> agenda_members = {"sawt", "title", "languages", "sample", "groups",
-    "settings", "letterhead", "items", "rehearsal_of", "branding", "outdated", "originals", "translations", "previous"};
+    "settings", "letterhead", "items", "rehearsal_of", "branding", "outdated", "originals", "translations", "previous",
+    "head_count"};
 
 std::vector<item> read_items(const node& list, const agenda& head, source of) {
     std::vector<item> all;
@@ -360,6 +371,7 @@ agenda read_whole(const node& from, source of) {
     if (const auto texts = from.maybe("originals")) all.originals = read_originals(*texts);
     if (const auto texts = from.maybe("translations")) change_translations(*texts, all.translations);
     if (const auto ranking = from.maybe("previous")) all.previous = read_previous(*ranking);
+    if (const auto count = from.maybe("head_count")) all.head_count = count->whole(0, head_count_max);
     if (of == source::people) check_weights(all.groups);
     all.items = read_items(from.at("items"), all, of);
     if (auto problem = survey_problem(all)) throw *std::move(problem);
@@ -393,6 +405,7 @@ agenda read_changed(const node& from, agenda all) {
     if (const auto texts = from.maybe("originals")) all.originals = read_originals(*texts);
     if (const auto texts = from.maybe("translations")) change_translations(*texts, all.translations);
     if (const auto ranking = from.maybe("previous")) all.previous = read_previous(*ranking);
+    if (const auto count = from.maybe("head_count")) all.head_count = count->whole(0, head_count_max);
     check_weights(all.groups);
     if (const auto list = from.maybe("items")) all.items = read_items(*list, all, source::people);
     return all;

@@ -106,7 +106,7 @@ previous_ranking read_previous(const node& from);
 // Sets `runoff_of` and `based_on`.
 void read_links(const node& from, item& vote);
 
-// Sets `decides`, `in_favour` and `priorities` of a vote whose method and options have been read.
+// Sets `decides`, `in_favour`, `priorities` and `role` of a vote whose method and options have been read.
 void read_purpose(const node& from, item& vote);
 
 }  // namespace sawt::agenda_file

@@ -2,6 +2,7 @@
 
 #include <sawt/plan.hpp>
 #include <sawt/purpose.hpp>
+#include <sawt/role.hpp>
 
 #include <nlohmann/json.hpp>
 
@@ -15,12 +16,15 @@ using nlohmann::json;
 
 bool is_for_next_workshop(agenda_copy as) { return as == agenda_copy::same_group || as == agenda_copy::another_group; }
 
-json swot_json(const swot_board& board, agenda_copy as) {
-    const auto list = [as](const std::vector<swot_line>& lines) {
+json swot_json(const item& one, agenda_copy as) {
+    const swot_board& board = one.lines;
+    const auto list = [&](const std::vector<swot_line>& lines) {
         json all = json::array();
-        for (const swot_line& line : lines)
-            if (as != agenda_copy::another_group || is_swot_prompt(line.text.in("")))
-                all.push_back({{"id", line.id}, {"text", to_json(line.text)}});
+        for (const swot_line& line : lines) {
+            if (as == agenda_copy::another_group && !line.is_prompt) continue;
+            all.push_back({{"id", line.id}, {"text", to_json(line.text)}});
+            if (line.is_prompt && (one.role || !is_swot_prompt(line.text.in("")))) all.back()["prompt"] = true;
+        }
         return all;
     };
     return {{"strengths", list(board.strengths)}, {"weaknesses", list(board.weaknesses)},
@@ -28,7 +32,8 @@ json swot_json(const swot_board& board, agenda_copy as) {
 }
 
 void write_swot(const item& one, agenda_copy as, json& file) {
-    file.update({{"kind", "swot"}, {"lines", swot_json(one.lines, as)}});
+    file.update({{"kind", "swot"}, {"lines", swot_json(one, as)}});
+    if (one.role) file["role"] = to_text(*one.role);
     if (as == agenda_copy::another_group) file.erase("outdated");  // it may quote a finding
 }
 
@@ -63,7 +68,9 @@ bool is_quick_question(const workshop& of, const item_state& it) {
     const entry_number opened = it.rounds.front().opened;
     const bool is_simple = vote.method == "plurality" || vote.method == "approval" || vote.method == "words";
     const bool was_opened_at_once = it.added != 0 && opened != 0 && opened <= it.added + entries_until_opening_max;
-    if (!vote.id.starts_with("quick-") && !(is_simple && was_opened_at_once)) return false;
+    const bool seems_quick =
+        vote.role ? vote.role == item_role::aside && it.was_added_in_meeting : is_simple && was_opened_at_once;
+    if (!vote.id.starts_with("quick-") && !seems_quick) return false;
     return std::none_of(of.items().begin(), of.items().end(),
         [&](const auto& other) { return !other->plan.runoff_of && source_vote(of, other->plan) == vote.id; });
 }
@@ -180,7 +187,9 @@ json item_json(const workshop& of, const item& one, agenda_copy as) {
     if (one.batch) file["batch"] = *one.batch;
     if (one.decides) file["decides"] = *one.decides;
     const bool keeps_options = file.contains("options") && file["options"].size() == one.options.size();
-    if (!one.in_favour.empty() && !one.is_implied_motion && keeps_options) file["in_favour"] = one.in_favour;
+    if (!one.in_favour.empty() && (!one.is_implied_motion || one.role) && keeps_options)
+        file["in_favour"] = one.in_favour;
+    if (one.role && (one.role != item_role::motion || keeps_options)) file["role"] = to_text(*one.role);
     if (one.priorities) file["priorities"] = *one.priorities;
     if (!one.chart.empty()) file["chart"] = one.chart;
     if (one.shuffle) file["shuffle"] = true;

@@ -1,6 +1,8 @@
 // Reads what a vote is for from its agenda item.
 #include "agenda_file.hpp"
+#include "legacy_roles.hpp"
 
+#include <sawt/role.hpp>
 #include <sawt/verdict.hpp>
 
 #include <algorithm>
@@ -9,22 +11,18 @@ namespace sawt::agenda_file {
 
 namespace {
 
-// These lists are fixed instead of taken from the catalogues, so that a log is always worded the same.
-bool reads_as(const option& one, std::initializer_list<std::string_view> spellings) {
-    return std::any_of(one.text.by_language.begin(), one.text.by_language.end(), [&](const auto& text) {
-        return std::find(spellings.begin(), spellings.end(), text.second) != spellings.end();
-    });
-}
-
-bool reads_as_yes(const option& one) { return reads_as(one, {"Yes", "yes", "نعم", "Oui", "oui", "Sí", "sí"}); }
-bool reads_as_no(const option& one) { return reads_as(one, {"No", "no", "لا", "Non", "non"}); }
-
-void imply_motion(item& vote) {
-    const auto yes = std::find_if(vote.options.begin(), vote.options.end(), reads_as_yes);
-    const auto no = std::find_if(vote.options.begin(), vote.options.end(), reads_as_no);
-    if (yes == vote.options.end() || no == vote.options.end() || yes == no) return;
-    vote.in_favour = yes->id;
-    vote.is_implied_motion = true;
+void read_role(const node& from, item& vote) {
+    const auto given = from.maybe("role");
+    if (!given) return legacy::assume_motion(vote);
+    std::vector<std::string_view> names;
+    for (std::uint8_t i = 0; i <= static_cast<std::uint8_t>(item_role::funding); ++i)
+        names.push_back(to_text(static_cast<item_role>(i)));
+    const item_role role = role_named(given->one_of(names)).value_or(item_role::poll);
+    if (const std::string_view mismatch = role_mismatch(vote, role); !mismatch.empty())
+        refuse(given->path, std::string(mismatch));
+    if (vote.priorities && *vote.priorities != (role == item_role::priorities))
+        refuse(given->path, R"(contradicts "priorities"; remove that field)");
+    vote.role = role;
 }
 
 }  // namespace
@@ -47,8 +45,7 @@ void read_purpose(const node& from, item& vote) {
     }
     if (vote.runoff_of && (!decides(vote) || !vote.in_favour.empty() || vote.options.size() < 2))
         refuse(from.inside("runoff_of"), "is only for a selection between at least two options");
-    if (is_two_way && decides(vote) && vote.in_favour.empty() && !vote.priorities && !vote.runoff_of)
-        imply_motion(vote);
+    read_role(from, vote);
 }
 
 }  // namespace sawt::agenda_file

@@ -47,7 +47,7 @@ ballot_members members_of(const item& vote, ballot_form form) {
         case ballot_form::texts: return {has_categories(vote) ? " words categories " : " words ", {}};
         case ballot_form::sheets: break;
     }
-    return {" table after seen sheets ", " what lead with step by cost sign "};
+    return {" table after seen ids sheets ", " what lead with step by cost sign "};
 }
 
 bool has_word(std::string_view list, std::string_view word) {
@@ -113,7 +113,8 @@ std::size_t largest(const item& vote, ballot_form form) {
                         : 0);
         case ballot_form::sheets: break;
     }
-    return size_of(R"({"after":,"seen":,"sheets":,"table":""})") + 2 * entry_digits_max + sheets_bytes_max + longest;
+    return size_of(R"({"after":,"ids":[,,],"seen":,"sheets":,"table":""})") + 5 * entry_digits_max + sheets_bytes_max +
+        longest;
 }
 
 void erase_unknown(nlohmann::json& object, std::string_view known) {

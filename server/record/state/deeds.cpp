@@ -11,7 +11,7 @@ namespace command_table {
 using namespace command_flag;
 using target = command_target;
 
-constexpr std::array<command_properties, 43> rows = {{
+constexpr std::array<command_properties, 44> rows = {{
     {"open", " item round ", deed::open, target::vote, 1, "did_open", pins_round},
     {"close", " item round ", deed::close, target::vote, 1, "did_close", pins_round},
     {"reveal", " item ", deed::reveal, target::vote, 1, "did_reveal", keeps_results},
@@ -24,7 +24,7 @@ constexpr std::array<command_properties, 43> rows = {{
     {"round", " item ", deed::round, target::vote, 1, "did_round"},
     {"add", " what after ", deed::add, target::none, 1, "did_add", prepares},
     {"replace", " item what ", deed::replace, target::item, 1, "did_replace", prepares},
-    {"amend", " item option text what ", deed::amend, target::item, 1, "did_amend", prepares},
+    {"amend", " item option text what changes_meaning ", deed::amend, target::item, 1, "did_amend", prepares},
     {"remove", " item ", deed::remove, target::item, 1, "did_remove", prepares},
     {"void", " item round option text ", deed::annul, target::vote, 1, "did_annul", pins_round | resends_tally},
     {"restore", " item round option ", deed::restore, target::vote, 1, "did_restore", pins_round | resends_tally},
@@ -57,6 +57,7 @@ constexpr std::array<command_properties, 43> rows = {{
     {"chart", " item chart ", deed::chart, target::vote, 5, "", keeps_results | prepares | unreported},
     {"reset", "", deed::reset, target::none, 5, "did_reset", prepares},
     {"update", " item what ", deed::update, target::vote, 6, "did_update"},
+    {"role", " item role option ", deed::role, target::vote, 7, "did_role", resends_tally},
 }};
 
 constexpr bool is_in_enum_order() {

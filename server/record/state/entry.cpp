@@ -156,6 +156,9 @@ act read_act(const json& from, deed what) {
     a.qr = if_there<bool>(from, "qr", [&] { return flag_of(from, "qr"); });
     if (what == deed::show) a.look = read_look(from);
     if (what == deed::chart && from.contains("chart")) a.chart = text_of(from, "chart");
+    if (what == deed::role && from.contains("role")) a.role = text_of(from, "role");
+    a.changes_meaning = what == deed::amend && from.contains("changes_meaning") && flag_of(from, "changes_meaning");
+    a.with_cards = what == deed::hands && from.contains("cards") && flag_of(from, "cards");
     a.seconds = if_there<std::uint32_t>(from, "seconds", [&] { return whole_of(from, "seconds", number_max); });
     a.then = if_there<std::string>(from, "then", [&] { return text_of(from, "then"); });
     a.ends = if_there<utc_seconds>(from, "ends", [&] { return time_of(from, "ends"); });

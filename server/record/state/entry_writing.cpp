@@ -97,6 +97,9 @@ json act_json(const act& a) {
     if (!a.group.empty()) line["group"] = a.group;
     if (a.card) line["card"] = *a.card;
     if (a.chart) line["chart"] = *a.chart;
+    if (a.role) line["role"] = *a.role;
+    if (a.changes_meaning) line["changes_meaning"] = true;
+    if (a.with_cards) line["cards"] = true;
     return line;
 }
 

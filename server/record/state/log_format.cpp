@@ -71,7 +71,16 @@ bool needs_version_6(const nlohmann::json& item) {
         (params->contains("budget") && params->contains("money"));
 }
 
+bool needs_version_7(const nlohmann::json& item) {
+    const auto has_prompt = [](const nlohmann::json& lines) {
+        return std::any_of(lines.begin(), lines.end(), [](const auto& line) { return line.contains("prompt"); });
+    };
+    const auto board = item.find("lines");
+    return item.contains("role") || (board != item.end() && std::any_of(board->begin(), board->end(), has_prompt));
+}
+
 std::uint32_t format_for_item(const nlohmann::json& item) {
+    if (needs_version_7(item)) return 7;
     if (needs_version_6(item)) return 6;
     if (item.contains("chart") || item.contains("outdated")) return 5;
     if (needs_version_4(item)) return 4;
@@ -92,6 +101,9 @@ bool agenda_item_needs_version_5(const nlohmann::json& item) {
 }
 
 std::uint32_t format_for_agenda(const nlohmann::json& file) {
+    if (file.contains("head_count")) return 7;
+    if (const auto items = file.find("items"); items != file.end())
+        if (std::any_of(items->begin(), items->end(), needs_version_7)) return 7;
     if (file.contains("originals") || file.contains("translations") || file.contains("previous")) return 6;
     if (has_other_language(file) || has_long_tag(file)) return 6;
     if (const auto items = file.find("items"); items != file.end())
@@ -114,6 +126,7 @@ bool has_exact_cost(const nlohmann::json& project) {
 }
 
 std::uint32_t format_for_ballot(const ballot_cast& cast) {
+    if (cast.voter.starts_with(voter_of_table("")) && parse_agenda_part(cast.ballot).contains("ids")) return 7;
     if (cast.ballot.find(R"("cost":")") == std::string::npos) return 1;  // canonical JSON has no other spelling
     const nlohmann::json ballot = parse_agenda_part(cast.ballot);
     const auto projects = ballot.find("sheets");
@@ -128,7 +141,9 @@ std::uint32_t format_for_project(const nlohmann::json& set) {
 // The version that a command's members need, apart from the command itself.
 std::uint32_t format_for_content(const act& command) {
     switch (command.what) {
+        case deed::hands: return command.with_cards ? 7 : 1;
         case deed::amend:
+            if (command.changes_meaning) return 7;
             if (has_long_tag(to_json(command.text))) return 6;
             if (command.body.empty()) return 1;
             return parse_agenda_part(command.body).contains("originals") ? 6 : 5;

@@ -195,6 +195,13 @@ void drop_rewritten_edits(vote_round& round, const ballot_cast& cast) {
     }
 }
 
+std::optional<std::uint64_t> stated_project_id(const vote_round& round, const std::string& project) {
+    const json ids = ballot_of_table(round, table_of_project(project)).value("ids", json());
+    const auto position = static_cast<std::size_t>(project.back() - '1');
+    if (!ids.is_array() || position >= ids.size() || !ids[position].is_number_unsigned()) return std::nullopt;
+    return ids[position].get<std::uint64_t>();
+}
+
 std::string carried_key(const option_source& from, const std::string& project) {
     return from.item + "/" + std::to_string(from.round) + "/" + project;
 }
@@ -212,7 +219,9 @@ std::map<std::string, carried_project> carried_projects(
         for (const std::string& project : from.options) {
             const std::string key = carried_key(from, project);
             const carried_project* old = carried_before(previous, one, key);
-            all[key] = old != nullptr ? *old : carried_project{entry, shown[round][project]};
+            all[key] = old != nullptr
+                ? *old
+                : carried_project{entry, shown[round][project], stated_project_id(*round, project).value_or(1)};
         }
     };
     for (const option& one : vote.options)

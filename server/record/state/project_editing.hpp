@@ -30,4 +30,7 @@ std::map<std::string, carried_project> carried_projects(
 // The key of a project in item_state::carried.
 std::string carried_key(const option_source& from, const std::string& project);
 
+// The id that the working group's newest ballot gives the project at this place, such as "3-1", if it gives one.
+std::optional<std::uint64_t> stated_project_id(const vote_round& round, const std::string& project);
+
 }  // namespace sawt

@@ -154,7 +154,8 @@ attendance workshop::could_vote(const item_state& of, const vote_round& round) c
     here.all += round.hands_raised();
     const bool has_groups = !here.by_group.empty() || !groups_in(of.plan).empty();  // also if no phone was present
     if (has_groups && !round.hands.empty()) here.by_group[""] += round.hands_raised();
-    if (const auto eligible = round.box->entitled().eligible) here.all = std::max(*eligible, round.ballots_told());
+    if (const auto eligible = round.box->entitled().eligible)
+        here.all = of.plan.entitled.eligible ? *eligible : std::max(*eligible, round.ballots_told());
     return here;
 }
 
@@ -257,6 +258,8 @@ std::optional<refusal> workshop::objection_to(const participant_joined& came) co
 
 void workshop::take(const participant_joined& came, const moment& at, applied& into) {
     const auto [place, fresh] = participants_.try_emplace(came.participant);
+    if (place->second.on_tablet) --tablet_voters_[place->second.group];
+    if (came.on_tablet) ++tablet_voters_[came.group];
     place->second.on_tablet = came.on_tablet;
     if (fresh)
         place->second.came = at.number;

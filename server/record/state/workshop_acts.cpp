@@ -4,6 +4,7 @@
 #include "server/record/state/stage_look.hpp"
 
 #include <sawt/workshop.hpp>
+#include <sawt/verdict.hpp>
 
 #include <nlohmann/json.hpp>
 
@@ -37,6 +38,17 @@ std::optional<utc_seconds> too_new_since(const workshop& of, utc_seconds now) {
     });
     const bool is_coming_in = of.order().is_open() && 4 * static_cast<std::uint64_t>(newcomers) > of.voters();
     return is_coming_in ? std::nullopt : std::optional(since);
+}
+
+// By the ballots alone, without later annulments and tie-breaks.
+std::vector<std::string> winners_by_count(const item& vote, const vote_round& round) {
+    if (!decides(vote) || vote.options.empty()) return {};
+    vote_round uncorrected;
+    const round_result counted{round.box->cast(), round.box->count(), {}, {}, {}};
+    uncorrected.box = std::make_unique<ballot_box>(vote.rule, vote.weighting, round.box->entitled());
+    std::vector<std::string> winners = verdict_on(vote, uncorrected, counted).options;
+    std::sort(winners.begin(), winners.end());
+    return winners;
 }
 
 // Ideas that are merged move together.
@@ -81,7 +93,10 @@ void workshop::take_open(item_state& it, const act& done, const moment& at) {
     it.settled = has_opened_ = true;
     settled_.emplace(it.plan.id, it.plan.ballots);
     if (round.status == item_status::waiting) round.revealed = it.plan.live_results;
-    round.was_reopened = round.was_reopened || (round.status == item_status::closed && round.has_ballots());
+    if (round.status == item_status::closed && round.has_ballots()) {
+        round.was_reopened = true;
+        round.earlier_winners.insert(winners_by_count(it.plan, round));
+    }
     round.status = item_status::open;
     round.check.clear();
     round.could_vote.reset();
@@ -114,6 +129,8 @@ void workshop::take_close(item_state& it, const act& done, utc_seconds at) {
     round.could_vote = std::move(here);
     update_eligible(it);
     if (round.is_sealed) prepare_opening(round);
+    if (round.was_reopened)
+        round.has_other_winners = round.earlier_winners != std::set{winners_by_count(it.plan, round)};
 }
 
 void workshop::take_amend(item_state& it, const act& done, const moment& at) {
@@ -123,8 +140,8 @@ void workshop::take_amend(item_state& it, const act& done, const moment& at) {
     if (it.has_ballots() && *text != done.text) {
         const auto voted = std::find_if(
             it.rounds.rbegin(), it.rounds.rend(), [](const vote_round& round) { return round.has_ballots(); });
-        it.amended.push_back(
-            {at.number, at.at, done.option.value_or(""), *text, done.text, voted->number, voted->ballots_kept()});
+        it.amended.push_back({at.number, at.at, done.option.value_or(""), *text, done.text, voted->number,
+            voted->ballots_kept(), done.changes_meaning});
     }
     *text = done.text;
     if (done.body.empty()) return;
@@ -224,9 +241,10 @@ void workshop::take_item(const act& done, entry_number at, applied& into) {
     auto carried = carried_projects(*this, plan, find(plan.id), at);
     if (done.what == deed::replace) {
         item_state& it = *to_change(done.item);
-        const bool shown = it.shown;
+        const bool shown = it.shown, was_added_in_meeting = it.was_added_in_meeting;
         it = std::move(*fresh_state(std::move(plan)));
         it.shown = shown;
+        it.was_added_in_meeting = was_added_in_meeting;
         it.carried = std::move(carried);
         it.settled = settled_.contains(it.plan.id);
         if (stage_.item != done.item) return;
@@ -241,6 +259,7 @@ void workshop::take_item(const act& done, entry_number at, applied& into) {
             std::find_if(items_.begin(), items_.end(), [&](const auto& it) { return it->plan.id == *done.after; }) + 1;
     auto fresh = fresh_state(std::move(plan));
     fresh->carried = std::move(carried);
+    fresh->was_added_in_meeting = has_opened_;
     fresh->settled = settled_.contains(fresh->plan.id);
     items_.insert(place, std::move(fresh));
 }
@@ -354,6 +373,7 @@ void workshop::take_deed(const act& done, const moment& at, applied& into) {
         case deed::agenda: take_agenda(done, into); break;
         case deed::reset: apply_reset(done, at.number, into); break;
         case deed::update: apply_update(done, *it); break;
+        case deed::role: apply_role(done, *it, into); break;
         case deed::move: take_move(done); break;
         case deed::annul:
         case deed::restore: {

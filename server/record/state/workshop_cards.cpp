@@ -23,6 +23,7 @@ void workshop::apply_card_command(const act& command, entry_number entry, applie
     }
     for (const auto& it : items_)
         if (!it->rounds.empty() && it->now().status == item_status::open) {
+            it->now().had_cards_changed = it->now().had_cards_changed || command.what != deed::reissue;
             update_eligible(*it);
             into.items.push_back(it->plan.id);
         }
@@ -48,9 +49,18 @@ std::optional<refusal> workshop::check_voters_against_cards(const item_state& it
     return refusal{reason::card_needed, "", {}};
 }
 
+// Lowering a count is always possible, also after more ballots have come from phones.
+std::optional<refusal> workshop::check_hands_against_cards(const act& command, const vote_round& round) const {
+    const auto earlier = round.hands.find(command.option.value_or(""));
+    const std::uint64_t before = earlier == round.hands.end() ? 0 : earlier->second, now = command.count.value_or(0);
+    if (!has_cards() || now <= before || round.ballots_told() - before + now <= voters()) return std::nullopt;
+    return refusal{reason::bad_act, "hands-with-cards", {}};
+}
+
 // Called when the current round opens or closes, and when cards change in between.
 void workshop::update_eligible(item_state& it) {
     const electorate& declared = it.plan.entitled;
+    if (has_cards()) it.now().cards_present = cards_.totals().claimed;
     if (declared.eligible || is_by_tables(it.plan) || (!has_cards() && !declared.follows_cards)) return;
     const std::uint64_t entitled = has_cards() ? cards_.totals().valid() : voters();
     it.now().box->set_eligible(std::max({entitled, it.now().ballots_told(), std::uint64_t{1}}));

@@ -8,6 +8,7 @@
 #include "server/record/state/project_progress.hpp"
 #include "server/record/state/stage_look.hpp"
 #include "server/record/state/survey.hpp"
+#include "server/record/state/role_command.hpp"
 
 #include <sawt/categories.hpp>
 #include <sawt/content.hpp>
@@ -356,8 +357,9 @@ std::optional<refusal> workshop::objection_to(const act& done) const {
         case deed::part: return objection_to_stacking(done, *it, done.round ? it->round(*done.round) : &it->now());
         case deed::project: return check_project_edit(done, *it, *this);
         case deed::hands:
-            if (has_cards()) return refusal{reason::bad_act, "hands-with-cards", {}};
-            return objection_to_hands(done, *it);
+            if (has_cards() != done.with_cards) return refusal{reason::bad_act, "hands-with-cards", {}};
+            if (auto unfit = objection_to_hands(done, *it)) return unfit;
+            return check_hands_against_cards(done, it->now());
         case deed::close:
             return it->now().status == item_status::waiting ? std::optional(refusal{reason::not_open, "", {}})
                                                             : std::nullopt;
@@ -422,6 +424,7 @@ std::optional<refusal> workshop::objection_to(const act& done) const {
                 return refusal{reason::bad_agenda, "", problem->path + " " + problem->problem};
             return std::nullopt;
         }
+        case deed::role: return check_role_command(done, it->plan);
         case deed::update: return check_update(done, *it, *this);
         case deed::remove: return objection_to_change(*it);
         case deed::agenda: return objection_to_agenda(done);

@@ -34,6 +34,7 @@ void workshop::apply_reset(const act& command, entry_number entry, applied& into
         for (const vote_round& round : it->rounds) resets_.ballots += round.ballots_kept();
     participants_.clear();
     by_group_.clear();
+    tablet_voters_.clear();
     order_ = {};
     questions_.clear(entry);
     cards_.release_all();

@@ -73,7 +73,7 @@ test('the simulated workshops reach every decision and every kind of correction'
 
 /** What the verification guide says is not compared. */
 const NOT_COMPARED =
-  /^(explained|void|void_options|seen|opened|channels\.phone|result\.decision\.ties|sheet\.(notes|decimals))\b/;
+  /^(explained|notices|void|void_options|seen|opened|channels\.phone|result\.decision\.ties|sheet\.(notes|decimals))\b/;
 
 /** Every value inside a round of the results, with the object that holds it. */
 function* valuesIn(holder, path = []) {
@@ -91,6 +91,20 @@ function changed(value) {
   if (typeof value === 'number' || value === null) return (value ?? 0) + (Number.isInteger(value ?? 0) ? 3 : 0.001);
   return /^-?\d+\/\d+$/.test(value) ? `1${value.replace('-', '')}` : `${value}x`;
 }
+
+test('an annulment that only a notice claims, or that no notice tells, is found', () => {
+  const roundOf = ({ results }) => results.items[0]?.rounds[0],
+    withNotices = ({ book, results }, notices) => {
+      const changed_results = structuredClone(results);
+      changed_results.items[0].rounds[0].notices = notices;
+      return differencesIn(book, changed_results).length;
+    },
+    ordinary = workshops.find((one) => roundOf(one)?.ballots > 0 && !roundOf(one).notices),
+    annulled = workshops.find((one) => roundOf(one)?.void_options);
+  for (const say of ['notice_annulled_round', 'notice_annulled_option', 'notice_raised_hands'])
+    assert.ok(withNotices(ordinary, [{ kind: 'other', option: 'a', message: { say, n: 3 } }]) > 0, say);
+  assert.ok(withNotices(annulled, []) > 0);
+});
 
 for (const method of methods)
   test(`a change to any value in a result of ${method} is found, with its vote`, () => {

@@ -28,6 +28,7 @@ import { toNumber } from '../../shared/numbers.js';
  * @property {number} count
  * @property {Record<string, number> | null} by_status also has `overdue`; null until the plan is tracked
  * @property {import('../../shared/wire.js').Cost | null} cost
+ * @property {import('../../shared/wire.js').Cost} [remaining_cost] without the projects that were dropped
  * @property {number} uncosted
  * @property {string} money
  */
@@ -84,9 +85,9 @@ function voteOf(item, tallies) {
 
 /** The same projects as on the plan page. @param {any} plan @param {string} today as in "2028-03-15" @returns {Projects} */
 function projectsOf(plan, today) {
-  /** @type {{status?: string, by?: string, void?: boolean, chosen?: boolean}[]} */
+  /** @type {{status?: string, by?: string, void?: boolean, planned?: boolean}[]} */
   const all = plan.objectives.flatMap((/** @type {any} */ objective) => objective.projects),
-    followed = all.filter((one) => !one.void && (one.chosen || plan.covers !== 'chosen' || one.status)),
+    followed = all.filter((one) => !one.void && (one.planned || one.status)),
     by_status = Object.fromEntries([...STATUSES, 'overdue'].map((name) => [name, 0]));
   for (const { status = 'not-started', by } of followed) {
     by_status[status] += 1;
@@ -96,6 +97,7 @@ function projectsOf(plan, today) {
     count: followed.length,
     by_status: plan.tracked ? by_status : null,
     cost: plan.cost ?? null,
+    remaining_cost: plan.remaining_cost,
     uncosted: plan.uncosted ?? 0,
     money: plan.money ?? '',
   };

@@ -183,7 +183,7 @@ function progressCell(i18n, { count, by_status }) {
 }
 
 /** Each in its own currency; costs are never added across workshops. @param {I18n} i18n @param {import('./summary.js').Projects} projects @returns {Child[]} */
-function costCell(i18n, { cost, money, uncosted }) {
+function costCell(i18n, { cost, remaining_cost, money, uncosted }) {
   if (!cost) return [];
   const is_range = cost.upto !== undefined && toNumber(cost.above) > 0;
   return [
@@ -193,6 +193,8 @@ function costCell(i18n, { cost, money, uncosted }) {
           high: `${i18n.number(cost.upto ?? 0)} ${money}`.trim(),
         })
       : costText(i18n, cost, money),
+    remaining_cost !== undefined &&
+      note(i18n.t('compare_cost_remaining', { cost: costText(i18n, remaining_cost, money) })),
     uncosted > 0 && note(`${i18n.t('compare_uncosted')} · ${i18n.number(uncosted)}`),
   ];
 }

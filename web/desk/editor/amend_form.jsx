@@ -5,6 +5,7 @@ import { languageName } from '../../shared/language_choice.js';
 import { direction } from '../../shared/languages.js';
 import { useDesk } from '../components/context.js';
 import { Dialog, showDialog, useClose } from '../components/dialog.jsx';
+import { Checkbox } from '../components/fields.jsx';
 import { TableHead } from '../components/table.jsx';
 import { ErrorText } from '../components/text.jsx';
 import { withNewIds } from '../prepare/item_draft.js';
@@ -35,13 +36,13 @@ const withTexts = (vote, [title, ...texts]) => ({
   })),
 });
 
-/** One command for each changed text. @param {State} state @param {Definition} wanted @param {Definition} current @returns {Act[]} */
-function commandsFor(state, wanted, current) {
+/** One command for each changed text. @param {State} state @param {Definition} wanted @param {Definition} current @param {boolean} changes_meaning @returns {Act[]} */
+function commandsFor(state, wanted, current, changes_meaning) {
   const { id: item } = wanted,
     { what, renamed } = withNewIds(wanted, state.items[item]);
   if (renamed.size > 0 && !isLocked(state, state.items[item])) return [{ do: 'replace', item, what }];
   const before = textsIn(current),
-    marks = marksCommand(wanted, current);
+    marks = { ...marksCommand(wanted, current), ...(changes_meaning && { changes_meaning }) };
   return textsIn(wanted).flatMap((text, at) =>
     isEqual(text, before[at]) ? [] : [{ do: 'amend', item, option: wanted.options?.[at - 1]?.id, text, ...marks }],
   );
@@ -56,6 +57,7 @@ function AmendForm({ item }) {
     before = textsIn(opened);
   const [texts, setTexts] = useState(before),
     [error, setError] = useState(''),
+    [changes_meaning, setChangesMeaning] = useState(false),
     [asked, setAsked] = useState(/** @type {import('./merge_edit.js').Conflict[]} */ ([]));
   // One nameless language where nothing has been translated yet.
   const all = desk.state.workshop?.languages ?? [],
@@ -80,7 +82,7 @@ function AmendForm({ item }) {
     const { value, conflicts } = mergeEdit({ opened, untouched: opened, edited, current }, winner);
     // An answer holds only for the conflicts that were shown.
     if (conflicts.length > 0 && !(winner && isEqual(conflicts, asked))) return (setAsked(conflicts), false);
-    const answer = await desk.editor.apply(commandsFor(desk.state, value, current));
+    const answer = await desk.editor.apply(commandsFor(desk.state, value, current, changes_meaning));
     if (!answer.done) setError(answer.text ?? t('no_answer'));
     return answer.done;
   }
@@ -128,6 +130,14 @@ function AmendForm({ item }) {
           ))}
         </tbody>
       </table>
+      {hasBallots(desk.state, item) && (
+        <Checkbox
+          act="changes-meaning"
+          label={t('amend_changes_meaning')}
+          checked={changes_meaning}
+          onChange={setChangesMeaning}
+        />
+      )}
       <div role="status">
         {is_reworded && isLocked(desk.state, desk.state.items[item.id]) && (
           <p class="draft-notice">{t('amend_meaning')}</p>

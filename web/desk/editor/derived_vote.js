@@ -9,9 +9,9 @@ import { definitionOf } from './item_definition.js';
 export const NOT_INHERITED = {
   always: ['id'],
   question: ['title', 'note', 'speaker_note'],
-  options: ['options', 'carries', 'seats', 'costs', 'in_favour', 'priorities', 'based_on', 'runoff_of'],
+  options: ['options', 'carries', 'seats', 'costs', 'in_favour', 'priorities', 'role', 'based_on', 'runoff_of'],
   // Parameters that only the old method has are left out too.
-  method: ['method', 'as', 'decides', 'in_favour'],
+  method: ['method', 'as', 'decides', 'in_favour', 'role'],
   // Time for writing is not time for voting.
   writing: ['seconds', 'then'],
   // Working groups write in the open, and their turnout counts tables instead of people.

@@ -6,14 +6,14 @@ import { kindOf } from './catalogue.js';
 const MEMBERS = new Set([
   ...['id', 'kind', 'title', 'note', 'lines', 'options', 'method', 'params', 'secrecy', 'results', 'batch', 'decides'],
   ...['shuffle', 'seconds', 'then', 'as', 'carries', 'image', 'deck', 'speaker_note', 'questions', 'chart'],
-  ...['outdated', 'originals', 'in_favour', 'priorities', 'runoff_of', 'based_on'],
+  ...['outdated', 'originals', 'in_favour', 'priorities', 'runoff_of', 'based_on', 'role'],
 ]);
 
 /** @param {Item} item @param {Partial<Item>} [changes] an undefined value removes the member @returns {Record<string, any>} */
 export function definitionOf(item, changes) {
   // The server always reports `decides`. It is a rule of this vote only where it differs from the method's default.
   const decides = item.decides === !kindOf(item.method ?? '', item).asks ? undefined : item.decides;
-  const in_favour = item.implied_motion ? undefined : item.in_favour;
+  const in_favour = item.implied_motion && !item.role ? undefined : item.in_favour;
   return Object.fromEntries(
     Object.entries({ ...item, decides, in_favour, ...changes }).filter(
       ([name, value]) => MEMBERS.has(name) && value !== undefined,

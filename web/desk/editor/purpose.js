@@ -2,6 +2,7 @@
 
 import { purposeOf } from '../../shared/purpose.js';
 import { kindOf } from './catalogue.js';
+import { fittingRole } from './role.js';
 
 /** @typedef {import('../../shared/purpose.js').Purpose} Purpose */
 
@@ -28,8 +29,8 @@ export function purposeFields(method, purpose, in_favour) {
   return {
     decides: decides === !kindOf(method).asks ? undefined : decides,
     in_favour: purpose === 'motion' ? in_favour : undefined,
-    // A plain choice is as likely to elect people as to set priorities.
-    priorities: purpose === 'selection' && PLAIN_CHOICES.includes(method) ? false : undefined,
+    priorities: undefined,
+    role: fittingRole(method, purpose),
   };
 }
 
@@ -43,5 +44,7 @@ export function purposeAfterChange(value, from, to, is_survey) {
     stays = (is_survey || purpose !== firstPurpose(from)) && purposesFor(to).includes(purpose),
     next = stays ? purpose : firstPurpose(to);
   const fields = purposeFields(to, next, value.in_favour);
-  return next === 'selection' && value.priorities ? { ...fields, priorities: true } : fields;
+  const role = value.role ?? (value.priorities ? 'priorities' : undefined),
+    was_chosen = next === purpose && (value.priorities || role !== fittingRole(from, purpose));
+  return was_chosen ? { ...fields, role: fittingRole(to, next, role) } : fields;
 }

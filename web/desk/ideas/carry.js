@@ -11,7 +11,9 @@ import { firstValues, paramsOf, valuesOf } from '../editor/draft_rule.js';
 import { derivedVote } from '../editor/derived_vote.js';
 import { withSafeIds, withTableNumbers } from '../editor/ids.js';
 import { definitionOf } from '../editor/item_definition.js';
+import { purposeIn } from '../editor/purpose.js';
 import { reworded as inOneLanguage } from '../editor/revision.js';
+import { followUpRole } from '../editor/role.js';
 import { isSameWording, spellingOf } from '../paste/spelling.js';
 import { isWaitingForOptions } from '../state/steps.js';
 import { hasBallots } from '../state/ui.js';
@@ -313,7 +315,11 @@ export function ballotOf(state, carry, id, pick) {
     { groups: state.workshop?.groups, defaults },
   );
   const params = fittedParams({ params: vote.params, form: kindOf(carry.method) }, options.length);
-  return { what: { ...vote, options, params, based_on: basisOf(state, source) }, wrong: [...wrong, ...rule.wrong] };
+  const role = followUpRole(source, carry.method, purposeIn(carry.method, vote));
+  return {
+    what: { ...vote, ...(role && { role }), options, params, based_on: basisOf(state, source) },
+    wrong: [...wrong, ...rule.wrong],
+  };
 }
 
 /** A rule that was planned for a longer list must not ask for more than the options allow. @param {{params?: Record<string, any>, form?: {ballot?: string}}} vote @param {number} count of options */

@@ -71,6 +71,7 @@ export function runoffOf(state, item, own) {
       method,
       options,
       runoff_of: link,
+      ...(item.role === 'election' && { role: item.role }),
       params: { ...(places > 1 && { seats: places }), ...(method === 'approval' && { max: places }) },
     },
     { groups: state.workshop?.groups },

@@ -88,7 +88,15 @@ export function definitionOfPasted({ title, kind, options, notes = [], scale = F
   const lines = kind === 'slide' || kind === 'words' ? [...notes, ...options] : notes,
     note = lines.length > 0 && { note: lines.join('\n') };
   if (kind === 'slide') return { id, kind, title, ...note };
-  const vote = { id, kind: 'vote', title, ...note, method: kind, ...(!is_survey && { results: 'live', batch: 1 }) };
+  const vote = {
+    id,
+    kind: 'vote',
+    title,
+    ...note,
+    method: kind,
+    role: 'poll',
+    ...(!is_survey && { results: 'live', batch: 1 }),
+  };
   if (kind === 'words') return { ...vote, as: 'cards', params: { max_words: 3 } };
   const rows = options.map((text, at) => ({ id: String(at + 1), text }));
   return {

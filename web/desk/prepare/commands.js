@@ -53,7 +53,9 @@ export function addVote(desk, method = 'plurality') {
 /** @param {Desk} desk @param {'slide' | 'swot' | 'questions'} [type] */
 export function addSlide(desk, type = 'slide') {
   const lines = Object.fromEntries(Object.keys(QUARTERS).map((quarter) => [quarter, []]));
-  const own = { slide: {}, swot: { kind: 'swot', lines }, questions: { questions: QUESTIONS.first } }[type];
+  const own = { slide: {}, swot: { kind: 'swot', role: 'swot', lines }, questions: { questions: QUESTIONS.first } }[
+    type
+  ];
   add(desk, { kind: 'slide', title: '', ...own });
 }
 

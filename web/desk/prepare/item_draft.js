@@ -9,9 +9,11 @@ import { withSafeIds } from '../editor/ids.js';
 import { isEqual } from '../editor/merge_edit.js';
 import { purposeIn } from '../editor/purpose.js';
 import { createReviser } from '../editor/revision.js';
+import { fittingRole } from '../editor/role.js';
 import { withWordLanguages } from '../editor/word_languages.js';
 import { isOpen, readAmount, wireCost } from '../paste/costs.js';
 import { markOutdated, withoutDeleted } from '../translations/outdated.js';
+import { withoutReplacedPrompts } from './swot_prompts.js';
 import { tidy, withText } from './texts.js';
 
 /** @typedef {Record<string, any>} Definition an item as an agenda file has it */
@@ -76,7 +78,10 @@ export function createDraft(value, more) {
 export const rulesOf = (draft) => draft.rules[draft.method] ?? firstValues(kindOfDraft(draft), pickIn(draft.languages));
 
 /** @param {Draft} draft @param {Definition} changes @returns {Draft} */
-export const withValue = (draft, changes) => ({ ...draft, value: { ...draft.value, ...changes } });
+export const withValue = (draft, changes) => ({
+  ...draft,
+  value: { ...draft.value, ...changes, ...(changes.lines && withoutReplacedPrompts(draft.value.lines, changes.lines)) },
+});
 
 /**
  * What was typed so far becomes the draft's origin, with its outdated translations marked.
@@ -266,7 +271,8 @@ function voteFields(draft, wrong) {
     options,
     carries,
     in_favour: for_motion?.id,
-    priorities: purpose === 'selection' ? value.priorities : undefined,
+    priorities: purpose === 'selection' && !value.role ? value.priorities : undefined,
+    role: value.role && fittingRole(method, purpose, value.role, rule.params.categories),
     batch,
     results: is_secret ? 'hidden' : value.results,
     shuffle: options && value.shuffle,

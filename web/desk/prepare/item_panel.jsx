@@ -15,6 +15,7 @@ import { isSurvey } from '../survey/survey.js';
 import { dependentsOf, duplicateItem, moveRow, perform, removeItem, rowsOf } from './commands.js';
 import { QUESTIONS, build } from './item_draft.js';
 import { KindIcon, kindName, typeOf } from './kinds.jsx';
+import { PromptFields } from './prompt_fields.jsx';
 import { DraftImage, Rows } from './rows.jsx';
 import { ItemText, NumberField, useDraft } from './text_field.jsx';
 import { isLocked } from './undo.js';
@@ -49,6 +50,7 @@ function SlideFields({ draft }) {
       {!deck && <ItemText draft={draft} member="note" name="note" label={t('slide_note')} rows={4} />}
       {kind === 'swot' &&
         Object.keys(QUARTERS).map((list) => <Rows key={list} draft={draft} list={list} label={t(list)} />)}
+      {kind === 'swot' && <PromptFields draft={draft} />}
       {kind === 'slide' && (image || !has_questions) && (
         <fieldset class="field plain">
           <legend>{t('image')}</legend>

@@ -36,6 +36,7 @@ export const newVote = (method) => ({
   secrecy: 'pseudonymous',
   results: 'live',
   batch: 1,
+  role: purposeFields(method, firstPurpose(method)).role,
   ...(purposeFields(method, firstPurpose(method)).decides === false && { decides: false }),
 });
 

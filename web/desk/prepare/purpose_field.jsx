@@ -1,16 +1,15 @@
 // Asks what a vote is for: a poll, a motion or a selection.
 
-import { setsPriorities } from '../../shared/purpose.js';
 import { Choice } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
-import { Checkbox, SelectField } from '../components/fields.jsx';
+import { SelectField } from '../components/fields.jsx';
 import { Note } from '../components/text.jsx';
-import { YES_AND_NO, hasOptions } from '../editor/catalogue.js';
+import { YES_AND_NO } from '../editor/catalogue.js';
 import { isSecrecyLocked } from '../editor/draft.js';
 import { purposeFields, purposeIn, purposesFor } from '../editor/purpose.js';
-import { build, kindOfDraft, pickIn, withValue } from './item_draft.js';
+import { rolesFor } from '../editor/role.js';
+import { build, pickIn, withValue } from './item_draft.js';
 import { newRows } from './paste_options.js';
-import { previewItem } from './sample.js';
 import { useDraft } from './text_field.jsx';
 import { tidy } from './texts.js';
 
@@ -36,10 +35,13 @@ export function PurposeField({ draft }) {
     saved = useDesk().state.items[draft.id] ?? null,
     is_locked = isSecrecyLocked(saved),
     stated = purposeIn(draft.method, draft.value),
-    { in_favour, priorities, options = [] } = build(draft).what;
+    { in_favour, priorities, role, carries, options = [] } = build(draft).what;
   // A Yes/No vote from an older agenda is worded as a motion. It gets a motion's rule only if that is chosen here.
-  const is_implied = Boolean(saved?.implied_motion) && stated === 'selection' && priorities === undefined,
-    purpose = is_implied ? 'motion' : stated;
+  const is_implied = Boolean(saved?.implied_motion) && stated === 'selection' && priorities === undefined && !role,
+    purpose = is_implied ? 'motion' : stated,
+    roles = rolesFor(draft.method, purpose),
+    // A plain poll is not asked.
+    asks_role = roles.length > 1 && (purpose === 'selection' || !!carries);
   return (
     <div class="field" data-part="purpose">
       <b>{t('purpose_is')}</b>
@@ -62,13 +64,15 @@ export function PurposeField({ draft }) {
           onChange={(id) => set({ in_favour: id })}
         />
       )}
-      {purpose === 'selection' && hasOptions(kindOfDraft(draft)) && (
-        <Checkbox
-          label={t('field_priorities')}
-          act="toggle-priorities"
-          checked={setsPriorities(previewItem(draft))}
+      {asks_role && (
+        <SelectField
+          label={t(purpose === 'selection' ? 'role_of_winners' : 'role_in_documents')}
+          name="role"
+          hint={role ? undefined : t('role_assumed')}
           disabled={is_locked}
-          onChange={(checked) => set({ priorities: checked })}
+          value={role ?? saved?.assumed_role ?? roles[0]}
+          options={roles.map((name) => [name, t(`role_${name}`)])}
+          onChange={(chosen) => set({ role: chosen, priorities: undefined })}
         />
       )}
     </div>

@@ -181,7 +181,7 @@ export function others(desk, item) {
       label = left > 0 ? i18n.t('countdown_runs', { left: i18n.clock(left) }) : i18n.t('act_countdown');
     add('countdown', label, 'clock', () => change({ timing: !ui.timing }), { expanded: ui.timing });
   }
-  if (takesHands(state, item))
+  if (takesHands(item))
     add('hands', i18n.t('act_hands'), 'hand', () => change({ counting: !ui.counting }), { expanded: ui.counting });
   // The next step is on the main button and is not repeated here.
   const next = primary(desk, item)?.act;

@@ -33,7 +33,7 @@ function needsCentre({ state, ui }, item) {
   if (isSurvey(state) || isCarrying(state, ui) || (ui.selected !== null && item.id !== state.stage.item)) return true;
   if (ui.details) return true;
   if (item.kind !== 'vote' || item.status === 'waiting') return false;
-  if (ui.round !== null || (ui.counting && takesHands(state, item))) return true;
+  if (ui.round !== null || (ui.counting && takesHands(item))) return true;
   const is_hidden = !item.revealed && !isSealed(item) && (tallyOf(state, item.id)?.ballots ?? 0) > 0;
   return !ui.hidden && (is_hidden || isWritten(item) || isByTables(item));
 }
@@ -94,7 +94,7 @@ function CurrentItem({ item }) {
       <NextBallot />
       <DeckStrip />
       {item.questions && <QuestionSlide item={item} />}
-      {ui.counting && takesHands(state, item) && <Hands key={item.round} item={item} />}
+      {ui.counting && takesHands(item) && <Hands key={item.round} item={item} />}
       {item.status === 'waiting' && item.note && <UserText as="p" class="item-note" text={item.note} />}
       {item.kind === 'swot' && <Board item={item} />}
       {item.kind === 'vote' && !isCarrying(state, ui) && <VoteResult item={item} />}

@@ -35,7 +35,7 @@ export function QuickQuestion() {
         (key) => (!LANGS.includes(lang) && stockMessage(lang, `motion_${key}`)) || t(`quick_${key}`),
       ),
       lines = options.some((line) => line.trim()) ? options : [yes, no],
-      before = { ...newVote(method), id, title: question },
+      before = { ...newVote(method), id, title: question, role: 'aside' },
       draft = createDraft(before, { languages: { lang, all }, suffix: '', cards: false }),
       { what, wrong } = build(pasteOptions(draft, { text: lines.join('\n'), at: 0, before }));
     if (wrong.length > 0) throw new Error(t(wrong[0].key ?? `wrong_${wrong[0].at}`, wrong[0].args));

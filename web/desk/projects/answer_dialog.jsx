@@ -19,6 +19,7 @@ import {
   useSend,
 } from './form_parts.jsx';
 import { projectAt } from './model.js';
+import { voteThatSelected } from './selection.js';
 
 /** @typedef {import('./model.js').Answer} Answer */
 
@@ -105,6 +106,7 @@ export function AnswerDialog({ place, name, title }) {
     autofocus: true,
   };
   const their_translations = Object.keys(changes.translations ?? {}).map((lang) => now.translations[lang]);
+  const selected_by = name === 'what' ? voteThatSelected(desk.state, place) : undefined;
   const offered = choices && [...new Set(['', ...(choices.includes(draft.text) ? [] : [draft.text]), ...choices])];
   return (
     <Dialog
@@ -119,6 +121,11 @@ export function AnswerDialog({ place, name, title }) {
           : { id: 'save', act: 'project-save', label: t('save'), tone: 'act', run: save },
       ]}
     >
+      {selected_by && (
+        <p class="draft-notice" data-part="selected">
+          {t('project_rename_selected', { vote: i18n.pick(selected_by.title).text })}
+        </p>
+      )}
       {offered ? (
         <SelectField {...field} options={offered.map((value) => [value, display(value)])} />
       ) : (

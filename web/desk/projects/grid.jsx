@@ -6,13 +6,14 @@ import { inDigits } from '../../shared/numbers.js';
 import { nearby } from '../../shared/page_keys.js';
 import { Button, ExternalLink } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
-import { showDialog } from '../components/dialog.jsx';
+import { confirmDialog, showDialog } from '../components/dialog.jsx';
 import { joinFacts } from '../components/format.js';
 import { Chip, UserText } from '../components/text.jsx';
 import { answerLabel, answerText } from './answer_text.js';
 import { AnswerDialog } from './answer_dialog.jsx';
 import { projectCommand } from './changes.js';
 import { progressOf, projectAt, tablesOf } from './model.js';
+import { voteThatSelected } from './selection.js';
 
 /** @typedef {import('./model.js').Place} Place */
 
@@ -75,7 +76,8 @@ function WorkingGroup({ item, round, group: { id, theme, annulled, projects, nex
 
 /** @param {{place: Place, project: import('./model.js').Project, onEdit: (answer: string) => void}} props */
 function ProjectCard({ place, project, onEdit }) {
-  const { t, state, perform } = useDesk();
+  const desk = useDesk(),
+    { t, i18n, state, perform } = desk;
   const { id, number, base, hidden, gaps, answers } = project;
   const [is_saving, setSaving] = useState(false);
   async function toggleHidden() {
@@ -85,6 +87,18 @@ function ProjectCard({ place, project, onEdit }) {
     await perform(projectCommand(place, { base, set: { hidden: !hidden }, was: {} }));
     setSaving(false);
   }
+  function askOrToggle() {
+    const vote = hidden ? undefined : voteThatSelected(state, place);
+    if (!vote) return toggleHidden();
+    return void confirmDialog(desk, {
+      name: 'hide-project',
+      title: t('project_hide_selected'),
+      text: t('project_hide_selected_about', { vote: i18n.pick(vote.title).text }),
+      label: t('project_hide'),
+      run: toggleHidden,
+    });
+  }
+
   const toggle = hidden ? 'show' : 'hide';
   return (
     <div data-project={id} data-state={hidden ? 'hidden' : gaps > 0 ? 'incomplete' : 'complete'}>
@@ -98,7 +112,7 @@ function ProjectCard({ place, project, onEdit }) {
           label={t(`project_${toggle}`)}
           icon={hidden ? 'eye' : 'hidden'}
           tone="quiet"
-          run={toggleHidden}
+          run={askOrToggle}
         />
       </div>
       <div class="project-answers">

@@ -6,7 +6,7 @@ import { wordingNote } from '../../records/wording_note.js';
 import { languageName } from '../../shared/language_choice.js';
 import { nearby } from '../../shared/page_keys.js';
 import { isByTables } from '../../shared/projects.js';
-import { fileKeyOf } from '../../shared/purpose.js';
+import { fileKeyOf, hasStrategy } from '../../shared/purpose.js';
 import { isCards } from '../../shared/stacks.js';
 import { itemsInOrder, tallyOf } from '../../shared/store.js';
 import { Button, ExternalLink } from '../components/button.jsx';
@@ -16,10 +16,12 @@ import { ProjectorPreview } from '../prepare/preview.jsx';
 import { AgendaList } from '../present/agenda_list.jsx';
 import { currentItem, viewedRound } from '../state/ui.js';
 import { ChartButtons } from './chart_buttons.jsx';
+import { HeadCount } from './head_count.jsx';
 import { ItemHeading } from './item_heading.jsx';
+import { RoleField } from './role_field.jsx';
 import { VoteResult } from './vote_result.jsx';
 
-const FORMATS = /** @type {const} */ (['plan', 'slides', 'pdf', 'xlsx']);
+const FORMATS = /** @type {const} */ (['plan', 'minutes', 'slides', 'pdf', 'xlsx']);
 
 /** @param {Item} item */
 const hasResult = ({ kind, status, round }) => kind === 'vote' && (status !== 'waiting' || round > 1);
@@ -46,6 +48,7 @@ export function Results() {
             {!ui.hidden && <ProjectorPreview {...shown} />}
             {!ui.hidden && !isCards(item) && !isByTables(item) && <ChartButtons {...shown} />}
             <VoteResult key={item.id} item={item} />
+            <RoleField item={item} />
           </>
         ) : (
           <p class="blank soft">{t('results_none')}</p>
@@ -87,7 +90,8 @@ function Downloads() {
         />
       )}
       {note && <p class="small soft">{note}</p>}
-      {FORMATS.map((format) => (
+      <HeadCount />
+      {FORMATS.filter((format) => format !== 'minutes' || hasStrategy(state)).map((format) => (
         <Button
           key={format}
           act={`download-${format}`}

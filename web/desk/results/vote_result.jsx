@@ -2,11 +2,11 @@
 // to the projector by mistake.
 
 import { asItStands } from '../../shared/annulled.js';
-import { annulmentsOf } from '../../shared/annulments.js';
 import { categoriesOf } from '../../shared/categories.js';
 import { isRanked } from '../../shared/chart_model.js';
 import { hasVerdict } from '../../shared/decision.js';
 import { barsOf } from '../../shared/in_words.js';
+import { noticesOf } from '../../shared/notices.js';
 import { isBars } from '../../shared/outcome.js';
 import { isByTables } from '../../shared/projects.js';
 import { remarksOf } from '../../shared/remarks.js';
@@ -50,6 +50,8 @@ export function VoteResult({ item: planned }) {
   const verdict =
       result?.decision && !ui.hidden && !by_tables && hasVerdict(item, tally) && verdictText(i18n, item, tally?.sheet),
     findings = shown ? [tally?.explained?.common, tally?.explained?.divides].filter(Boolean) : [];
+  const notices = noticesOf(i18n, item, round),
+    history = notices.filter(({ is_detail }) => is_detail);
   const is_growing = status === 'open' && !isSealed(item),
     heading = by_tables ? 'working_groups' : final ? 'result' : is_growing ? 'so_far' : 'the_options';
   const is_cut = (shown && !!result?.untold) || (status !== 'waiting' && !by_tables && tally?.short),
@@ -65,13 +67,7 @@ export function VoteResult({ item: planned }) {
           ranked={shown && has_options && !by_group ? ranked : undefined}
         />
       </header>
-      <ul class="annulled">
-        {annulmentsOf(i18n, item, round).map(({ id, text }) => (
-          <li key={id} data-void={id || 'round'}>
-            {text}
-          </li>
-        ))}
-      </ul>
+      <NoticeList lines={notices.filter(({ is_detail }) => !is_detail)} />
       {isSealed(item) && round === item.round && <Note class="sealed" data-part="sealed" text={t('secret_waits')} />}
       {ui.hidden && (is_counted || has_grid) && (
         <p class="soft small">{t(by_tables ? 'hidden_here_tables' : 'hidden_here')}</p>
@@ -112,11 +108,28 @@ export function VoteResult({ item: planned }) {
             {t('check')} <bdi class="code">{check}</bdi>
           </p>
         )}
+        {history.length > 0 && (
+          <details class="rule-more" data-part="history">
+            <summary>{t('round_history')}</summary>
+            <NoticeList lines={history} />
+          </details>
+        )}
         {shown && !by_group && tally?.explained && <Explanation explained={tally.explained} />}
       </footer>
     </section>
   );
 }
+
+/** @param {{lines: import('../../shared/notices.js').NoticeLine[]}} props */
+const NoticeList = ({ lines }) => (
+  <ul class="annulled">
+    {lines.map(({ key, hooks, text, is_detail }) => (
+      <li key={key} {...hooks} class={is_detail ? 'notice-detail' : undefined}>
+        {text}
+      </li>
+    ))}
+  </ul>
+);
 
 /** Which round is shown, and how. @param {{item: Item, round: number, has_groups: boolean, ranked?: boolean}} props `ranked`: absent if it cannot be sorted */
 function ViewSwitches({ item, round, has_groups, ranked }) {

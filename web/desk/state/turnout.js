@@ -12,7 +12,8 @@ import { verbOf } from './verbs.js';
 export function turnoutOf(state, item, round = item.round) {
   const { room } = state,
     tally = tallyOf(state, item.id, round),
-    voted = tally?.ballots ?? 0;
+    voted = tally?.ballots ?? 0,
+    people = room.people ?? room.voters;
   // A survey's respondents come and go, so it counts all who have joined.
   const here =
     !state.workshop?.self_paced &&
@@ -23,9 +24,9 @@ export function turnoutOf(state, item, round = item.round) {
   // The two numbers come in two messages, and whoever has voted counts as here.
   // A join sends no new tally, so an open question of a survey takes the room's number too.
   const is_growing = item.status === 'waiting' || (item.status === 'open' && state.workshop?.self_paced);
-  const could = is_growing && round === item.round ? room.voters : (tally?.voters ?? room.voters);
+  const could = is_growing && round === item.round ? people : (tally?.voters ?? people);
   const entitled = item.status !== 'closed' && round === item.round ? electorateOf(state, item) : null,
-    of = Math.max(voted, entitled ?? (here ? (room.here ?? 0) : could));
+    of = entitled ?? (here ? Math.max(voted, room.here ?? 0) : is_growing ? Math.max(voted, could) : could);
   const { incomplete } = progressOf(state, item, round),
     cut_off = here ? Object.values(room.cut_off ?? {}).reduce((sum, people) => sum + people, 0) : 0;
   return {

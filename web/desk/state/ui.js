@@ -139,6 +139,5 @@ export const leftOpen = (state) =>
     ? []
     : itemsInOrder(state).filter(({ id, status }) => status === 'open' && id !== state.stage.item);
 
-/** Whether raised hands can be counted for it now. @param {State} state @param {Item | null} item */
-export const takesHands = ({ workshop }, item) =>
-  item?.method === 'plurality' && item.status === 'open' && workshop?.admission !== 'cards';
+/** Whether raised hands can be counted for it now. @param {Item | null} item */
+export const takesHands = (item) => item?.method === 'plurality' && item.status === 'open';

@@ -30,6 +30,7 @@ export function workshopAgenda(survey, title, chosen) {
     kind: 'vote',
     title: item.title,
     method: 'dots',
+    role: 'priorities',
     params: { dots: 5, seats: seatsFor(outcomes.length) },
     options: outcomes.map(({ option: { text, detail, image } }, at) => ({
       id: `o${at + 1}`,

@@ -110,7 +110,7 @@ export function ProjectRow({ row, origin, update, is_saved, onSaved }) {
 function Spending({ row: { project, workshop } }) {
   const i18n = useI18n(),
     { t } = i18n,
-    { spent, cost } = project;
+    { spent, cost, funding } = project;
   return (
     <td data-label={t('projects_spent')} data-part="spent">
       <span class="num">
@@ -119,6 +119,13 @@ function Spending({ row: { project, workshop } }) {
       <span class="small soft">
         {cost ? t('projects_cost', { cost: costText(i18n, cost, workshop.money) }) : t('projects_no_cost')}
       </span>
+      {funding && (
+        <span class="small soft" data-part="funding">
+          {t('projects_funded', {
+            amount: costText(i18n, { above: funding.amount, upto: funding.amount }, funding.money),
+          })}
+        </span>
+      )}
       {isOverCost(project) && <Chip data-progress="over-cost" text={t('projects_over_cost')} />}
     </td>
   );

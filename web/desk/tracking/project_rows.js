@@ -7,7 +7,7 @@ import { matcherFor } from '../start/search.js';
 /** @typedef {import('../../shared/wire.js').PlanProject} PlanProject */
 /** @typedef {'what' | 'lead' | 'step' | 'objective'} TextName */
 /**
- * @typedef {Pick<PlanProject, 'item' | 'id' | 'number' | 'by' | 'adopted_by' | 'cost'> & Partial<Record<TextName, string>> & {
+ * @typedef {Pick<PlanProject, 'item' | 'id' | 'number' | 'by' | 'adopted_by' | 'cost' | 'funding'> & Partial<Record<TextName, string>> & {
  *   round: number,
  *   status: NonNullable<PlanProject['status']>,
  *   timeline: NonNullable<PlanProject['timeline']>,
@@ -31,8 +31,10 @@ export const titleOf = (project, lang) =>
   textOf(project, 'what', lang) || textOf(project, 'step', lang) || (project.number ?? project.id);
 
 /** @param {Project} project */
-export const isOverCost = ({ spent, cost }) =>
-  spent !== undefined && cost?.upto !== undefined && spent > toNumber(cost.upto);
+export function isOverCost({ spent, cost, funding }) {
+  const limit = funding && !funding.in_other_currency ? funding.amount : cost?.upto;
+  return spent !== undefined && limit !== undefined && spent > toNumber(limit);
+}
 
 /** @param {Row} row */
 function stageOf({ is_overdue, project: { status } }) {

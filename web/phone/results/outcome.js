@@ -1,10 +1,11 @@
 // Results on the phone: what was decided, the picture of the wall made small with my own choice marked, how many took part, and the
 // codes by which the round and my ballot can be found in the log.
 
-import { asItStands, createAnnulledNote } from '../../shared/annulled.js';
+import { asItStands } from '../../shared/annulled.js';
 import { chartOf, isRanked } from '../../shared/chart_model.js';
 import { createDecision, hasVerdict } from '../../shared/decision.js';
 import { el, keyed, setShown, setText, setWords } from '../../shared/dom.js';
+import { createNoticeList } from '../../shared/notice_list.js';
 import { toNumber } from '../../shared/numbers.js';
 import { isWithheld, pendingText } from '../../shared/result_status.js';
 import { tallyOf } from '../../shared/store.js';
@@ -28,12 +29,11 @@ export function createResults(context) {
     make = /** @type {unknown} */ (null);
   const decision = createDecision(i18n),
     base = el('p', { class: 'soft small num', 'data-base': '' }),
-    official = el('p', { class: 'notice', 'data-official': '' }),
     none = el('p', { class: 'soft', 'data-pending': '' });
   const receipt = createCode('receipt'),
     check = createCode('check'),
     codes = el('div', { class: 'codes' }, receipt.root, check.root),
-    annulled = createAnnulledNote(i18n);
+    notices = createNoticeList(i18n);
   /** `chosen` on this phone holds until the projector changes to or from the groups. */
   let by_group = { room: false, chosen: false };
   const breakdown = createBreakdown(i18n),
@@ -45,9 +45,8 @@ export function createResults(context) {
   const root = el(
     'div',
     { class: 'results' },
-    official,
     decision.root,
-    annulled.root,
+    notices.root,
     none,
     explanation,
     scope.root,
@@ -83,10 +82,7 @@ export function createResults(context) {
         tally = tallyOf(state, item.id, round),
         final = round < item.round || item.status === 'closed';
       const result = item.revealed || round < item.round ? tally?.result : undefined;
-      annulled.update(item, round);
-      const official_round = final ? (item.stands ?? round) : round;
-      setShown(official, official_round !== round);
-      setText(official, official_round === round ? '' : i18n.t('round_stands', { n: official_round }));
+      notices.update(item, round);
       decision.update(item, !hasVerdict(item, tally) || result?.sheets || !result ? null : tally); // among ideas and projects nothing is decided
       const pending = pendingText(i18n, state, item, tally);
       const is_shown = !!result && !isWithheld(tally),

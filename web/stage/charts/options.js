@@ -72,5 +72,8 @@ export const revealDelay = (final, at, count) =>
 export function placesMoved(told, id) {
   const before = told.item.previous?.ranks[id],
     { rank } = told.row(id);
-  return told.final && told.counted > 0 && before && rank ? before - rank : null;
+  if (!told.final || told.counted === 0 || !before || !rank) return null;
+  // Options that share a place occupy it and those after it. One has moved only if its old place is outside of those.
+  const last = rank + told.order.filter((other) => told.row(other).rank === rank).length - 1;
+  return before < rank ? before - rank : Math.max(0, before - last);
 }

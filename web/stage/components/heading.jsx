@@ -1,4 +1,4 @@
-import { annulmentsOf } from '../../shared/annulments.js';
+import { noticesOf } from '../../shared/notices.js';
 import { useProjector } from '../context.js';
 import { shortVerdictOf, standingOf } from '../heading.js';
 import { secondOf } from '../texts.js';
@@ -22,7 +22,7 @@ export function Heading({ scene, state, title = scene.item?.title, brief = false
     second = brief || verdict ? null : secondOf(title, words.lang, state.workshop?.languages ?? []),
     lacks_quorum = scene.item?.in_favour && scene.tally?.result?.decision?.is === 'no-quorum',
     official = standingOf(i18n, scene),
-    annulments = annulmentsOf(i18n, scene.item, scene.round);
+    notices = noticesOf(i18n, scene.item, scene.round);
   return (
     <header class="heading">
       <h1 class="question" data-length={LENGTHS.filter((length) => words.text.length > length).length}>
@@ -45,10 +45,10 @@ export function Heading({ scene, state, title = scene.item?.title, brief = false
       )}
       {official && <p class="verdict-note">{official}</p>}
       {children}
-      {annulments.length > 0 && (
+      {notices.length > 0 && (
         <ul class="annulled">
-          {annulments.map(({ id, text }) => (
-            <li key={id} data-void={id || 'round'}>
+          {notices.map(({ key, hooks, text }) => (
+            <li key={key} {...hooks}>
               {text}
             </li>
           ))}

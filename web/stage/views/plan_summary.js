@@ -2,7 +2,6 @@
 
 import { translated as translatedAnswers } from '../../shared/projects.js';
 import { costText } from '../../shared/answers.js';
-import { percentOf } from '../../shared/chart_text.js';
 import { toNumber } from '../../shared/numbers.js';
 import { pagesOf } from '../scale.js';
 
@@ -26,6 +25,7 @@ export function asAdopted(plan) {
   return {
     ...plan,
     tracked: false,
+    remaining_cost: undefined,
     objectives,
     ...(plan.not_adopted && { not_adopted: withFirstDeadlines(plan.not_adopted) }),
   };
@@ -49,11 +49,16 @@ export const chosenOf = (plan) =>
     .sort((a, b) => (b.project.votes ?? 0) - (a.project.votes ?? 0));
 
 /** The total with what it covers, and what it leaves out. @param {import('../../shared/i18n.js').I18n} i18n @param {Plan} plan */
-export function totalOf(i18n, { cost, money, covers, uncosted, not_adopted }) {
+export function totalOf(i18n, { cost, remaining_cost, money, covers, uncosted, not_adopted }) {
   const key = covers === 'chosen' ? 'plan_total_chosen' : not_adopted?.length ? 'plan_total_adopted' : 'plan_total_all';
   return {
     sum: cost ? i18n.t(key, { cost: costText(i18n, cost, money) }) : '',
-    gap: uncosted ? i18n.t(cost ? 'plan_total_without' : 'plan_total_none', { n: uncosted }) : '',
+    gap: [
+      remaining_cost && i18n.t('plan_total_remaining', { cost: costText(i18n, remaining_cost, money) }),
+      uncosted && i18n.t(cost ? 'plan_total_without' : 'plan_total_none', { n: uncosted }),
+    ]
+      .filter(Boolean)
+      .join(' · '),
   };
 }
 
@@ -61,8 +66,9 @@ export function totalOf(i18n, { cost, money, covers, uncosted, not_adopted }) {
  * "16% of the points; 22 of 40 people gave it points"
  * @param {import('../../shared/i18n.js').I18n} i18n @param {Plan} plan @param {import('../../shared/wire.js').Objective} objective
  */
-export function supportText(i18n, { points, weighted, ballots }, { share, people }) {
-  const part = share && i18n.t(points ? 'plan_share_points' : 'plan_share_votes', { a: percentOf(i18n, share, 1) }),
+export function supportText(i18n, plan, { percent, people, vote }) {
+  const { points, weighted, ballots } = vote ?? plan;
+  const part = percent && i18n.t(points ? 'plan_share_points' : 'plan_share_votes', { a: i18n.percent(percent) }),
     a = part && weighted ? `${part} (${i18n.t('rule_weighted')})` : part,
     b = people && i18n.t(points ? 'plan_gave_points' : 'plan_voted_for', { n: people, a: i18n.number(ballots) });
   return a && b ? i18n.t('plan_support_both', { a, b }) : a || b || '';

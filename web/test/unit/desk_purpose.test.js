@@ -48,7 +48,7 @@ test('only a single choice can be a motion', () => {
 });
 
 test('switching between any two purposes keeps the draft valid and leaves nothing of the old one', () => {
-  const expected = { poll: { decides: false }, motion: { in_favour: 'b' }, selection: { priorities: false } };
+  const expected = { poll: { decides: false }, motion: { in_favour: 'b' }, selection: {} };
   for (const from of Object.keys(expected))
     for (const to of Object.keys(expected)) {
       const draft = choose(choose(draftOf('plurality'), from), to);
@@ -73,8 +73,8 @@ test('another method keeps a purpose that was chosen, and otherwise brings its o
   assert.deepEqual(saved(withMethod(poll, 'dots', true)), { decides: false }, 'in a survey');
   assert.deepEqual(saved(withMethod(choose(poll, 'selection'), 'score')), { decides: true });
   assert.deepEqual(saved(withMethod(choose(poll, 'motion'), 'approval')), { decides: false });
-  const priorities = withValue(choose(poll, 'selection'), { priorities: true });
-  assert.deepEqual(saved(withMethod(priorities, 'dots')), { priorities: true });
+  const priorities = withValue(choose(poll, 'selection'), { role: 'priorities' });
+  assert.equal(build(withMethod(priorities, 'borda')).what.role, 'priorities');
 });
 
 test('editing a vote that is only worded as a motion does not change its rule', () => {

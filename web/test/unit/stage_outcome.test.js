@@ -7,7 +7,7 @@ import { classTexts, remarkTexts, noteTexts, percentOf } from '../../shared/char
 import { createI18n } from '../../shared/i18n.js';
 import { chartTypeOf } from '../../stage/charts/chart_type.js';
 import { cellOf } from '../../stage/charts/group_cells.js';
-import { fillOf, majorityOf, outcomeOf, revealDelay, tieOf } from '../../stage/charts/options.js';
+import { fillOf, majorityOf, outcomeOf, placesMoved, revealDelay, tieOf } from '../../stage/charts/options.js';
 import { baseText, factsOf, showsJoinDetails } from '../../stage/facts.js';
 import { shortVerdictOf, standingOf, statusOf, verdictOf } from '../../stage/heading.js';
 import { tell } from '../../stage/pictures/told.js';
@@ -93,8 +93,6 @@ test('where the last round came to nothing, the wall says which round stands', (
     bare(standingOf(i18n, scene({ tally: rejected, idle: { round: 2 } }))),
     'No votes in round 2. Round 1 remains the official result',
   );
-  const annulled = scene({ round: 2, stands: false, tally: tally({ is: 'void' }) });
-  assert.equal(bare(standingOf(i18n, annulled)), 'Round 1 is the official result');
   assert.equal(standingOf(i18n, scene({ tally: rejected })), '');
 });
 
@@ -279,4 +277,17 @@ test('joining details are shown until the vote closes, unless joining is locked'
     [shown('waiting'), shown('open'), shown('closed'), shown('open', { locked: true })],
     [true, true, false, false],
   );
+});
+
+test('an option that now shares its old place has not moved', () => {
+  const moves = (before, now) => {
+    const told = {
+      ...{ final: true, counted: 9, order: Object.keys(now), item: { previous: { ranks: before } } },
+      row: (id) => ({ rank: now[id] }),
+    };
+    return told.order.map((id) => placesMoved(told, id));
+  };
+  assert.deepEqual(moves({ L: 1, S: 2, M: 3 }, { L: 1, S: 1, M: 3 }), [0, 0, 0]);
+  assert.deepEqual(moves({ L: 1, S: 2, M: 3 }, { S: 1, M: 1, L: 3 }), [0, 1, -2]);
+  assert.deepEqual(moves({ L: 1, S: 2, M: 3 }, { M: 1, L: 2, S: 3 }), [2, -1, -1]);
 });

@@ -55,7 +55,7 @@ test('a text that stands twice in a section is found, though JSON would keep the
 });
 
 test('French keeps the spaces of its signs together, and Arabic has signs of its own', () => {
-  assert.equal(wordsOf('result').fr.void_option, 'Option «\u00a0{a}\u00a0» annulée\u00a0: {b}');
+  assert.equal(wordsOf('notices').fr.notice_annulled_option, 'Option «\u00a0{a}\u00a0» annulée\u00a0: {b}');
   const written = /** @type {any} */ (books.get('ar'));
   const with_commands = ['language', 'report', 'read_me', 'phrases'];
   for (const [section, texts] of Object.entries(written))

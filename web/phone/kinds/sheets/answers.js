@@ -12,6 +12,8 @@ import { QUESTIONS } from '../../../shared/projects.js';
  * @property {Edits} [edits] the facilitator's, as far as known
  * @property {Project[]} base that ballot with the edits applied
  * @property {Project[]} sheets `base` with what was typed here
+ * @property {number[]} [base_ids] the ids that the ballot gives its projects
+ * @property {number[]} [ids] the same as chosen here
  * @property {Record<string, string>} others text typed here that newer text came before, by place; not sent until its owner says so
  * @property {string} [sent] the id of the ballot that is waiting for an answer, and
  * @property {Project[]} [sending] `sheets` when it was sent
@@ -34,8 +36,12 @@ export function written(sheets) {
   return all;
 }
 
+/** A project keeps its id, and so its votes, until the table says that it is another one. @param {Draft} draft */
+export const idsOf = ({ ids, base_ids }) => ids ?? base_ids ?? [1, 1, 1];
+
 /** @param {Draft} draft */
-export const isUnsent = ({ base, sheets }) => JSON.stringify(written(sheets)) !== JSON.stringify(written(base));
+export const isUnsent = ({ base, sheets, ids, base_ids = [1, 1, 1] }) =>
+  JSON.stringify([written(sheets), ids ?? base_ids]) !== JSON.stringify([written(base), base_ids]);
 
 /** @param {Draft} draft @param {number} project @param {keyof Project} name @param {string} text @returns {Draft} */
 export function withAnswer(draft, project, name, text) {
@@ -115,5 +121,15 @@ export function joined(draft, { entry = 0, ballot, edits: told }) {
     if (mine !== was && !theirs.includes(mine)) others[placeOf(project, name)] = mine;
     return theirs;
   });
-  return { ...draft, after: entry, stored, edits, base, sheets, others };
+  const ids = String(draft.ids) === String(ballot.ids) ? undefined : draft.ids;
+  return {
+    ...draft,
+    after: entry,
+    stored,
+    edits,
+    base,
+    sheets,
+    others,
+    ...(ballot.ids && { base_ids: ballot.ids, ids }),
+  };
 }

@@ -5,6 +5,7 @@
 import { questionsOf } from '../../../shared/projects.js';
 import {
   BLANK,
+  idsOf,
   isHidden,
   isNewer,
   isUnsent,
@@ -55,7 +56,11 @@ function look(session, item, table, at_once) {
   if (overtaken) session.voting.leave(item);
   if ((refusal && !overtaken) || !is_due || !isUnsent(draft)) return;
   session.voting.leave(item);
-  session.voting.cast(item, { table, after: draft.after, seen: draft.edits?.seen ?? 0, sheets: toSend(draft) }, true);
+  session.voting.cast(
+    item,
+    { table, after: draft.after, seen: draft.edits?.seen ?? 0, ids: idsOf(draft), sheets: toSend(draft) },
+    true,
+  );
   const sent = standingOf(session, item).pending?.id;
   keep(session, item, table, { ...draft, late: undefined, typed: undefined, sent, sending: draft.sheets });
 }
@@ -113,6 +118,10 @@ export function createKeeper(session, item, table) {
         draft = read();
       change(withoutOther(takes ? withAnswer(draft, project, name, draft.others[place]) : draft, place));
     },
+    /** @param {number} project */
+    idOf: (project) => idsOf(read())[project],
+    /** @param {number} project @param {number} id */
+    setId: (project, id) => change({ ...read(), ids: idsOf(read()).map((old, at) => (at === project ? id : old)) }),
     handIn: () => look(session, item, table, true),
   };
 }

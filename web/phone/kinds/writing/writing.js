@@ -5,6 +5,7 @@ import { el, keyed, setAttr, setClass, setShown, setText } from '../../../shared
 import { reasonText } from '../../slip.js';
 import { said } from './answer_text.js';
 import { LETTERS_MAX, createField } from './fields.js';
+import { createVotedOnChoice } from './voted_on.js';
 
 export { createOverview } from './overview.js';
 export { words } from '#words/costs+phone/writing';
@@ -16,8 +17,10 @@ const NEWS_MS = 15_000; // so often whoever writes hears what others wrote for t
 const SLOW_MS = 4000;
 
 /** @param {import('../../phone.js').Context} context @param {import('../sheets/keeping.js').Keeper} keeper @param {() => void} stop */
-export function createWriting({ i18n, session, refresh, say }, keeper, stop) {
-  const { storage } = session,
+export function createWriting(context, keeper, stop) {
+  const { i18n, session, refresh, say } = context,
+    voted_on = createVotedOnChoice(context, keeper),
+    { storage } = session,
     { questions } = keeper;
   let field = /** @type {ReturnType<typeof createField>|null} */ (null),
     field_key = '',
@@ -48,7 +51,20 @@ export function createWriting({ i18n, session, refresh, say }, keeper, stop) {
     full = el('p', { class: 'hint hint-strong', 'data-full': '', 'aria-hidden': 'true' }),
     foot = el('div', { class: 'dock-inner' }, full, back, next, done),
     progress = el('div', { class: 'write-progress' }, pips, state);
-  const root = el('div', { class: 'writing' }, subject, title, note, place, limit, progress, other, list, projects);
+  const root = el(
+    'div',
+    { class: 'writing' },
+    subject,
+    title,
+    note,
+    place,
+    limit,
+    voted_on.root,
+    progress,
+    other,
+    list,
+    projects,
+  );
   root.append(el('div', { class: 'dock' }, foot));
 
   /** Whoever comes goes on at the first question that nobody has answered, of the last project. @returns {[number, number]} */
@@ -204,6 +220,7 @@ export function createWriting({ i18n, session, refresh, say }, keeper, stop) {
       setText(title, name ? i18n.t(`write_${name}`) : i18n.t('write_sheet', { n: project + 1 }));
       setText(note, i18n.t('write_named'));
       setShown(note, name === 'lead');
+      voted_on.update(item, project, name === 'what');
       if (`${project} ${name}` !== field_key) {
         field = name ? createField(i18n, item, name, { now, type, next: () => go(1) }) : null;
         place.replaceChildren(...(field ? [field.root] : []));

@@ -1,0 +1,51 @@
+// How many people took part in a workshop and in each round. Every output takes these numbers from here. Pure.
+#pragma once
+
+#include <sawt/numbers.hpp>
+#include <sawt/workshop.hpp>
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <string_view>
+
+namespace sawt {
+
+enum class attendance_basis : std::uint8_t { devices, devices_and_hands, cards, head_count };
+
+struct workshop_attendance {
+    std::uint64_t people = 0;
+    attendance_basis basis = attendance_basis::devices;
+
+    // What the log records, whatever the head count: one for each phone or claimed card, and for the shared tablet as
+    // many as used it in its busiest vote. At least the ballots of any round.
+    std::uint64_t recorded = 0;
+    std::map<std::string, std::uint64_t, std::less<>> by_group{};  // adds up to `recorded`; "" for no group
+};
+
+workshop_attendance attendance_of(const workshop& state);
+
+// Who the ballots of a round are measured against.
+enum class turnout_basis : std::uint8_t {
+    present,   // those who voted, and the devices that were connected at the close
+    joined,    // all who had joined
+    eligible,  // the number that the vote declares
+    cards,     // the valid voting cards
+    working_groups
+};
+
+struct round_turnout {
+    std::uint64_t ballots = 0;
+    std::uint64_t voters = 0;  // fewer than the ballots if more people voted than were eligible
+    turnout_basis basis = turnout_basis::present;
+    channels by_channel{};
+};
+
+round_turnout turnout_of(const workshop& state, const item_state& vote, const vote_round& round);
+
+// Never rounded across the vote's quorum. `voters` must not be 0.
+decimal turnout_percent(const item& vote, std::uint64_t ballots, std::uint64_t voters);
+
+std::string_view to_text(turnout_basis basis);
+
+}  // namespace sawt

@@ -1,0 +1,36 @@
+// The words and colours with which every document draws a chart model. Colours are six hexadecimal digits. Pure.
+#pragma once
+
+#include "server/export/content/minutes.hpp"
+#include "server/export/voice.hpp"
+
+#include <string>
+#include <vector>
+
+namespace sawt::exporting {
+
+// "Votes", or with its scale: "Mean (1 to 5)".
+std::string unit_text(const voice& in, const chart_model& chart);
+
+// "1 Strongly disagree", "10–19" or a grade.
+std::string class_text(const voice& in, const decision& of, std::size_t index);
+
+// "1 = Useless · 5 = Essential": the organiser's labels of a scale's ends, if the chart has no legend that names them.
+std::string scale_ends_text(const voice& in, const decision& of);
+
+// What identifies a row: its rank, or on a plane its position. "" if it needs neither.
+std::string row_mark(const voice& in, const chart_model& chart, const chart_row& row);
+
+// That an option is tied, or which rule settled its tie. "" if it had none.
+std::string tie_text(const voice& in, const chart_row& row);
+
+// The sentences beside a chart: how much of a budget is allocated, what a scale's ends mean, and why the order is not
+// that of the bars.
+std::vector<std::string> chart_remarks(const voice& in, const decision& of);
+
+std::string role_colour(row_role role, const std::string& accent);
+
+// Of a class of ratings, from the opposing colour for the lowest through grey to the accent for the highest.
+std::string class_colour(std::size_t index, std::size_t classes, const std::string& accent);
+
+}  // namespace sawt::exporting

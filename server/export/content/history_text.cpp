@@ -1,0 +1,158 @@
+#include "server/export/content/history_text.hpp"
+
+#include "server/export/html.hpp"
+#include "server/export/content/sheet_text.hpp"
+#include "server/export/content/strategy_parts.hpp"
+#include "server/export/words.hpp"
+
+#include <algorithm>
+#include <array>
+#include <set>
+
+namespace sawt::exporting {
+
+namespace {
+
+using event_kind = result_event::kind;
+
+struct outcome_words {
+    word adopted, nothing, tied, approved, not_approved, elected, nobody;
+};
+constexpr outcome_words earlier_outcome{words::history_was_adopted, words::history_was_nothing, words::history_was_tied,
+    words::history_was_approved, words::history_was_not_approved, words::history_was_elected,
+    words::history_was_nobody};
+constexpr outcome_words present_outcome{words::history_is_adopted, words::history_is_nothing, words::history_is_tied,
+    words::history_is_approved, words::history_is_not_approved, words::history_is_elected, words::history_is_nobody};
+
+std::string sentences(std::vector<std::string> all) {
+    std::erase(all, "");
+    return joined(all, " ");
+}
+
+std::string quoted_options(const voice& in, const decision& of, const std::vector<std::string>& ids) {
+    std::vector<std::string> names;
+    names.reserve(ids.size());
+    for (const std::string& id : ids) names.push_back(quoted_name(in, label_of(in, of, id)));
+    return joined(names, in(words::and_));
+}
+
+// Without counts: two counts that differ by one ballot would give that ballot away.
+std::string outcome_sentences(const voice& in, const decision& of, const verdict& decided, const outcome_words& say) {
+    if (!of.plan.in_favour.empty())
+        return std::string(in(decided.adopts(of.plan.in_favour) ? say.approved : say.not_approved));
+    const bool elects = of.role == item_role::election;
+    return sentences(
+        {decided.options.empty() ? std::string(in(elects ? say.nobody : say.nothing))
+                                 : in(elects ? say.elected : say.adopted, quoted_options(in, of, decided.options)),
+            decided.is == verdict::kind::tied ? in(say.tied, quoted_options(in, of, decided.open)) : ""});
+}
+
+std::string groups_sentence(const voice& in, word say, const std::vector<option>& groups) {
+    std::vector<std::string> names;
+    names.reserve(groups.size());
+    for (const option& one : groups) names.push_back(quoted_name(in, in.text(one.text)));
+    return names.empty() ? "" : in(say, joined(names, in(words::and_)));
+}
+
+std::string what_happened(const voice& in, const decision& of, const result_event& event) {
+    const std::string round = in.number(std::uint64_t{event.round}),
+                      round_before = in.number(std::uint64_t{event.before.round}),
+                      subject = event.options.empty() ? in(words::history_the_round, round)
+                                                      : quoted_options(in, of, event.options);
+    switch (event.is) {
+        case event_kind::reopened: return in(words::history_reopened, rational(event.before.ballots));
+        case event_kind::new_round:
+            return in(words::history_round, rational(event.before.ballots), round, round_before);
+        case event_kind::official_round: return in(words::history_official, round, round_before);
+        case event_kind::annulled: return in(words::history_annulled, subject, quoted_name(in, in.text(event.reason)));
+        case event_kind::restored: return in(words::history_restored, subject);
+        case event_kind::excluded:
+            return event.excluded == 0 ? std::string(in(words::history_included))
+                                       : in(words::history_excluded, rational(event.excluded));
+        case event_kind::tie_break:
+            return event.options.empty() ? std::string(in(words::history_tie_break_withdrawn))
+                                         : in(words::history_tie_broken, subject);
+        case event_kind::groups_changed: break;
+    }
+    return sentences({groups_sentence(in, words::history_groups_added, event.added),
+        groups_sentence(in, words::history_groups_removed, event.removed)});
+}
+
+bool has_lapsed(const decision& of, const result_event& event) {
+    const auto& choice = of.decided.tie_break;
+    return event.is == event_kind::tie_break && !event.options.empty() &&
+        !(of.round == event.round && choice && std::ranges::is_permutation(choice->chosen, event.options));
+}
+
+history_line event_line(const voice& in, const decision& of, const result_event& event) {
+    constexpr std::array<std::string_view, 8> kinds{
+        "reopened", "new-round", "official-round", "annulled", "restored", "excluded", "tie-break", "groups-changed"};
+    const earlier_result& before = event.before;
+    return {&of, kinds.at(static_cast<std::size_t>(event.is)), event.entry, event.at,
+        sentences({what_happened(in, of, event),
+            has_lapsed(of, event) ? std::string(in(words::history_tie_break_lapsed)) : "",
+            before.decided && before.decided->is != verdict::kind::annulled
+                ? outcome_sentences(in, of, *before.decided, earlier_outcome)
+                : "",
+            before.check.empty() ? "" : in(words::history_check, isolated(before.check))})};
+}
+
+// "“Laboratory” (7 votes), “Shop” (3 votes)"
+std::string runoff_votes(const voice& in, const decision& runoff) {
+    const bool counts_votes = runoff.status == item_status::closed && runoff.has_result() &&
+        (runoff.plan.method == "plurality" || runoff.plan.method == "approval");
+    std::vector<std::string> names;
+    for (const std::string& id : runoff.plan.option_ids) {
+        names.push_back(quoted_name(in, label_of(in, runoff, id)));
+        if (const auto votes = number_in(at(runoff.result, {"scores", id})); votes && counts_votes)
+            names.back().append(" (").append(in(words::vote_count, *votes)).append(")");
+    }
+    return joined(names, in(words::and_));
+}
+
+std::string runoff_effect(const voice& in, const decision& runoff, const decision& tied) {
+    const verdict::kind is = runoff.decided.is;
+    const auto applied = std::ranges::find(tied.decided.runoffs, runoff.plan.id, &verdict::runoff_choice::item);
+    if (applied != tied.decided.runoffs.end()) {
+        const auto& chosen = applied->choice.chosen;
+        return sentences({chosen.empty() ? "" : in(words::history_runoff_won, quoted_options(in, tied, chosen)),
+            is == verdict::kind::tied ? std::string(in(words::history_runoff_tied)) : ""});
+    }
+    if (runoff.is_void() || is == verdict::kind::annulled) return std::string(in(words::history_runoff_annulled));
+    if (!runoff.is_announced) return std::string(in(words::history_runoff_pending));
+    const bool has_outcome = is == verdict::kind::adopted || is == verdict::kind::tied;
+    return std::string(in(has_outcome ? words::history_runoff_lapsed : words::history_runoff_undecided));
+}
+
+void add_runoffs(const voice& in, const minutes& told, std::vector<history_line>& lines) {
+    for (const decision& one : told.decisions) {
+        if (!one.speaks || !one.plan.runoff_of || !one.opened || one.status == item_status::waiting) continue;
+        const decision* tied = told.of(one.plan.runoff_of->item);
+        if (tied == nullptr) continue;
+        const step when = one.closed.value_or(*one.opened);
+        lines.push_back({tied, "runoff", when.entry, when.at,
+            sentences({in(words::history_runoff, runoff_votes(in, one)), runoff_effect(in, one, *tied),
+                one.check.empty() ? "" : in(words::history_runoff_check, isolated(one.check))})});
+    }
+}
+
+}  // namespace
+
+std::vector<history_line> history_of(const voice& in, const minutes& told) {
+    std::vector<history_line> lines;
+    add_runoffs(in, told, lines);
+    for (const result_event& event : told.history)
+        if (const decision* vote = told.of(event.item)) lines.push_back(event_line(in, *vote, event));
+    std::ranges::stable_sort(lines, {}, &history_line::entry);
+    std::set<const decision*> concluded;
+    for (auto line = lines.rbegin(); line != lines.rend(); ++line) {
+        const decision& vote = *line->vote;
+        const bool has_outcome = vote.status == item_status::closed && decides(vote.plan) &&
+            !vote.plan.options.empty() && !vote.plan.runoff_of;
+        if (has_outcome && concluded.insert(&vote).second)
+            line->outcome = outcome_sentences(in, vote, vote.decided, present_outcome);
+    }
+    return lines;
+}
+
+}  // namespace sawt::exporting

@@ -1,0 +1,25 @@
+// What changed the results of a workshop, in sentences. Names stand between isolates (html.hpp). Pure.
+#pragma once
+
+#include "server/export/content/minutes.hpp"
+#include "server/export/voice.hpp"
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace sawt::exporting {
+
+struct history_line {
+    const decision* vote;   // the round that speaks for it; a runoff is told with the vote whose tie it was held for
+    std::string_view kind;  // as in `data-event` of the report
+    entry_number entry = 0;
+    utc_seconds at = 0;
+    std::string text;
+    std::string outcome{};  // only in the last line about a vote: what it adopts now
+};
+
+// In order. The lines point into `told`.
+std::vector<history_line> history_of(const voice& in, const minutes& told);
+
+}  // namespace sawt::exporting

@@ -1,0 +1,46 @@
+#include "server/export/content/idea_sources.hpp"
+
+#include "server/export/content/category_board.hpp"
+#include "server/export/content/sheet_text.hpp"
+#include "server/record/state/act_reading.hpp"
+
+#include <algorithm>
+#include <set>
+
+namespace sawt::exporting {
+
+bool repeats(const option& of, std::string_view text) {
+    const auto& wordings = of.text.by_language;
+    return std::ranges::any_of(wordings, [&](const auto& wording) { return wording.second == text; });
+}
+
+std::vector<std::string> left_ideas(const voice& in, const minutes& told, const decision& of) {
+    if (!of.has_result() || !of.plan.options.empty() || of.sheet.tables.empty()) return {};
+    std::set<std::string, std::less<>> taken;
+    for (const item& vote : told.items)
+        for (const option& one : vote.options)
+            for (const option_source& source : one.from)
+                if (source.item == of.plan.id && source.round == of.round)
+                    for (const std::string& text : source.options) taken.insert(term_in(of.plan, text));
+    std::vector<std::string> left;
+    for (const idea_stack& stack : stacks_of(of)) {
+        const auto& texts = stack.texts;
+        if (std::none_of(texts.begin(), texts.end(), [&](const std::string& one) { return taken.contains(one); }))
+            left.push_back(label_of(in, of, texts.front()));
+    }
+    return left;
+}
+
+std::vector<std::string> ideas_behind(const voice& in, const minutes& told, const option& of) {
+    std::vector<std::string> texts;
+    for (const option_source& source : of.from) {
+        const decision* earlier = told.of(source.item, source.round);
+        if (earlier == nullptr || !earlier->plan.options.empty()) continue;
+        for (const std::string& text : source.options)
+            if (!is_covered(earlier->plan, text)) texts.push_back(label_of(in, *earlier, term_in(earlier->plan, text)));
+    }
+    if (texts.size() == 1 && repeats(of, texts.front())) texts.clear();
+    return texts;
+}
+
+}  // namespace sawt::exporting

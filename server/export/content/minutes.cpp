@@ -1,0 +1,274 @@
+#include "server/export/content/minutes.hpp"
+
+#include "server/disclosure/shown_result.hpp"
+
+#include <sawt/content.hpp>
+#include <sawt/role.hpp>
+
+#include <algorithm>
+#include <cmath>
+#include <tuple>
+
+namespace sawt::exporting {
+
+namespace {
+
+using nlohmann::json;
+
+std::vector<group_cut> cuts_of(const item& vote, const std::string& shown) {
+    std::vector<group_cut> cuts;
+    if (shown.empty()) return cuts;
+    json groups = json::parse(shown);
+    for (json& group : groups) {
+        group_cut cut;
+        cut.id = group.at("id").get<std::string>();
+        if (const auto merged = group.find("merged"); merged != group.end())
+            cut.merged = merged->get<std::vector<std::string>>();
+        cut.ballots = group.at("ballots").get<std::uint64_t>();
+        cut.voters = group.at("voters").get<std::uint64_t>();
+        if (!vote.option_ids.empty()) cut.figures = group_figures(vote, group.at("result"));
+        cuts.push_back(std::move(cut));
+    }
+    return cuts;
+}
+
+// What closed a round after it was last opened: an open round that is made void is closed by that.
+const step* closing_step(
+    const chronicle& of, std::string_view item, round_number round, const std::optional<step>& opened) {
+    const auto found = std::find_if(of.steps().begin(), of.steps().end(), [&](const step& one) {
+        const bool closes = one.what == deed::close || (one.what == deed::annul && one.option.empty());
+        return closes && one.item == item && one.round == round && (!opened || one.entry > opened->entry);
+    });
+    return found == of.steps().end() ? nullptr : &*found;
+}
+
+std::vector<named_ballot> named_ballots(const chronicle& of, const item_state& it, const vote_round& round) {
+    std::vector<named_ballot> all;
+    if (it.plan.ballots != secrecy::named && !round.is_sealed) return all;
+    round.ballots.each([&](std::string_view voter, const kept_ballot& kept) {
+        if (round.is_sealed) return all.push_back({std::string(voter), std::string(kept.ballot)});
+        if (round.excluded.contains(voter)) return;
+        named_voter who = of.voter_of(kept.entry);
+        all.push_back({std::move(who.name), std::string(kept.ballot), who.card});
+    });
+    std::sort(all.begin(), all.end(), [](const named_ballot& a, const named_ballot& b) {
+        return std::tie(a.name, a.card, a.ballot) < std::tie(b.name, b.card, b.ballot);
+    });
+    return all;
+}
+
+std::vector<std::vector<std::string>> told_stacks(const item& vote, const vote_round& round) {
+    std::vector<std::vector<std::string>> all = round.stacks.all();
+    for (auto& stack : all) std::erase_if(stack, [&](const std::string& term) { return vote.covered.contains(term); });
+    return all;
+}
+
+// Those that came into the log too late or against the rules, and those that were turned away at the door.
+refusals refused_in(const chronicle& of, const item& vote, const vote_round& round) {
+    refusals all = of.refused_ballots(vote.id, round.number);
+    for (const auto& [reason, many] : round.turned_away) all[reason] += many;
+    return all;
+}
+
+// Which round tells of the vote: the one that stands, else the last with ballots, which is open or void, else the last.
+round_number speaking_round(const item_state& it) {
+    if (const vote_round* stands = it.standing()) return stands->number;
+    for (auto round = it.rounds.rbegin(); round != it.rounds.rend(); ++round)
+        if (round->status == item_status::open || round->has_ballots()) return round->number;
+    return it.now().number;
+}
+
+decision decision_of(const chronicle& of, const item_state& it, const vote_round& round) {
+    const round_result counted = shown_content(it.plan, round, of.state().count(it, round));
+    const round_result merged = with_ideas_merged(it.plan, round, counted);
+    const disclosure::shown_result shown =
+        disclosure::show(of.state(), it, round, counted, disclosure::extent::document);
+    decision told;
+    told.plan = it.plan;
+    told.round = round.number;
+    told.rounds = static_cast<round_number>(it.rounds.size());
+    told.stands = it.standing() == &round;
+    told.speaks = speaking_round(it) == round.number;
+    told.status = round.status;
+    told.revealed = round.revealed;
+    told.is_announced = round.is_announced;
+    if (const step* opened = of.last_step(deed::open, it.plan.id, round.number)) told.opened = *opened;
+    if (const step* closed = closing_step(of, it.plan.id, round.number, told.opened);
+        closed != nullptr && round.status == item_status::closed)
+        told.closed = *closed;
+    told.role = role_of(of.state(), it);
+    told.notices = notices_of(of.state(), it, round, notice_audience::documents);
+    told.check = round.check;
+    const round_turnout cast = turnout_of(of.state(), it, round);
+    told.ballots = cast.ballots;
+    told.by_channel = cast.by_channel;
+    told.voters = cast.voters;
+    told.basis = cast.basis;
+    told.refused = refused_in(of, it.plan, round);
+    told.result = json::parse(shown.result);
+    told.decided = verdict_on(it.plan, round, counted);
+    told.sheet = sheet_of(it.plan,
+        round.stacks.all().empty() ? told.result : to_json(merged.total, merged.cast, round.box->entitled(), {}),
+        told.decided, round.status, name_all);
+    told.chart = chart_model_of(it.plan, told.result, told.decided, round.status, told.sheet);
+    told.groups = cuts_of(it.plan, shown.groups);
+    told.by_name = named_ballots(of, it, round);
+    told.stacks = told_stacks(it.plan, round);
+    told.why = explain(of.state().plan(), it.plan, merged);
+    told.is_annulled = !round.annulled.empty();
+    for (const auto& [option, reason] : round.annulled_options) told.struck_options.insert(option);
+    return told;
+}
+
+// Who took part, by group, under the same protection as results.
+std::vector<group_cut> joined_groups(const workshop& of, const workshop_attendance& attendance) {
+    std::vector<group_cut> cuts;
+    const std::vector<std::string> ids = of.group_ids();
+    std::vector<std::uint64_t> voters;
+    for (const std::string& id : ids) voters.push_back(attendance.by_group.at(id));
+    const std::vector<bool> merge = of.order().together(ids, voters);
+    group_cut others;
+    others.id = "others";
+    for (std::size_t i = 0; i < ids.size(); ++i) {
+        if (merge[i]) {
+            others.merged.push_back(ids[i]);
+            others.voters += voters[i];
+        } else {
+            cuts.push_back({ids[i].empty() ? "none" : ids[i], {}, 0, voters[i], {}});
+        }
+    }
+    // All groups in one would say nothing, and would call large groups small.
+    if (!others.merged.empty() && !cuts.empty()) cuts.push_back(std::move(others));
+    if (!cuts.empty() && attendance.by_group.at("") > 0)
+        cuts.push_back({"none", {}, 0, attendance.by_group.at(""), {}});
+    return cuts;
+}
+
+std::vector<public_question> public_questions(const question_board& board) {
+    std::vector<public_question> all;
+    for (const question& one : board.all())
+        if (one.is_public()) all.push_back({one.text, one.votes, one.state == question_state::answered});
+    std::ranges::stable_sort(all, std::greater{}, &public_question::votes);
+    return all;
+}
+
+void name_helpers(const chronicle& of, strategy_plan& plan) {
+    for_each_priority(plan, [&](plan_objective& objective) {
+        for (plan_project& project : objective.projects)
+            for (std::string& name : project.helpers)
+                if (const auto listed = of.holder_of(card_in_name(name)); !listed.empty()) name = listed;
+    });
+}
+
+// To the documents, a long list or a vote that only looked like one on priorities is a decision or a poll.
+void demote_unused_priorities(minutes& told) {
+    const auto& used = told.strategy.plan.priority_votes;
+    for (decision& one : told.decisions) {
+        const std::string& vote = one.plan.runoff_of ? one.plan.runoff_of->item : one.plan.id;
+        if (std::ranges::count(used, vote) > 0)
+            one.role = item_role::priorities;
+        else if (one.role == item_role::priorities)
+            one.role = decides(one.plan) ? item_role::decision : item_role::poll;
+    }
+}
+
+}  // namespace
+
+std::uint32_t card_in_name(std::string_view name) {
+    const bool is_card = name.size() >= 2 && name.size() <= 5 && name.starts_with('#') &&
+        name.find_first_not_of("0123456789", 1) == std::string_view::npos;
+    return is_card ? static_cast<std::uint32_t>(std::stoul(std::string(name.substr(1)))) : 0;
+}
+
+bool decision::has_result() const { return at(result, {"turnout", "counted"}).get<std::uint64_t>() > 0; }
+
+std::uint64_t decision::refused_ballots() const {
+    std::uint64_t all = 0;
+    for (const auto& [reason, many] : refused) all += many;
+    return all;
+}
+
+const decision* minutes::of(std::string_view item, round_number round) const {
+    const auto found = std::find_if(decisions.begin(), decisions.end(),
+        [&](const decision& one) { return one.plan.id == item && one.round == round; });
+    return found == decisions.end() ? nullptr : &*found;
+}
+
+const decision* minutes::of(std::string_view item) const {
+    const auto found =
+        std::ranges::find_if(decisions, [&](const decision& one) { return one.plan.id == item && one.speaks; });
+    return found == decisions.end() ? nullptr : &*found;
+}
+
+strategy_record strategy_record_of(const workshop& of, utc_seconds now) {
+    strategy_record told{of.code(), of.plan().title, of.plan().sample, of.plan().paper, 0, attendance_of(of),
+        plan_of(of), of.plan().look, of.has_cards(), of.plan().languages.empty() ? "" : of.plan().languages.front(),
+        now};
+    for (const auto& it : of.items())
+        for (const vote_round& round : it->rounds)
+            if (round.opened != 0 && (told.held == 0 || round.opened_at < told.held)) told.held = round.opened_at;
+    return told;
+}
+
+void omit_progress(strategy_record& told) {
+    told.omits_progress = told.plan.is_tracked;
+    told.plan = without_progress(std::move(told.plan));
+}
+
+minutes minutes_of(const chronicle& of, utc_seconds now) {
+    const workshop& state = of.state();
+    minutes told;
+    told.code = state.code();
+    told.plan = state.plan();
+    told.until = of.until();
+    told.entries = state.last();
+    told.root = to_hex(state.root());
+    told.strategy = strategy_record_of(state, std::max(now, of.until()));
+    if (!state.plan().groups.empty()) told.joined = joined_groups(state, told.strategy.attendance);
+    told.steps = of.steps();
+    told.history = of.history();
+    told.ends_early = of.ends_early();
+    std::size_t number = 0;
+    for (const auto& it : state.items()) {
+        told.items.push_back(it->plan);
+        if (it->rounds.empty()) continue;
+        ++number;
+        told.has_weights = told.has_weights || !it->plan.weighting.weights.empty();
+        for (const vote_round& round : it->rounds) {
+            told.decisions.push_back(decision_of(of, *it, round));
+            told.decisions.back().number = number;
+        }
+    }
+    demote_unused_priorities(told);
+    told.began = told.ended = told.strategy.held > 0 ? told.strategy.held : state.created_at();
+    for (const auto& it : state.items())
+        for (const vote_round& round : it->rounds)
+            told.ended = std::max({told.ended, round.opened_at, round.closed_at});
+    if (state.has_cards()) name_helpers(of, told.strategy.plan);
+    told.questions = public_questions(state.questions());
+    told.withheld_questions = state.questions().all().size() - told.questions.size();
+    told.cards = state.cards().totals();
+    return told;
+}
+
+std::optional<rational> number_in(const json& value) {
+    if (value.is_number_float())
+        return std::isfinite(value.get<double>()) ? std::optional(rational(value.get<double>())) : std::nullopt;
+    if (value.is_number_unsigned()) return rational(value.get<std::uint64_t>());
+    if (value.is_number_integer()) return rational(value.get<std::int64_t>());
+    return value.is_string() ? parse_rational(value.get_ref<const std::string&>()) : std::nullopt;
+}
+
+const json& at(const json& in, std::initializer_list<std::string_view> path) {
+    static const json none;
+    const json* found = &in;
+    for (const std::string_view name : path) {
+        if (!found->is_object()) return none;
+        const auto member = found->find(name);
+        if (member == found->end()) return none;
+        found = &*member;
+    }
+    return *found;
+}
+
+}  // namespace sawt::exporting

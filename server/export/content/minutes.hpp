@@ -1,0 +1,155 @@
+// What a workshop decided, in numbers for people: the one source of the report and of the sheets of results, and equal
+// to what the wall shows, since a round's numbers here are those of disclosure::show. Small stakeholder groups are
+// merged with their complement here already. Pure.
+#pragma once
+
+#include "server/export/content/chronicle.hpp"
+#include "server/export/document_images.hpp"
+
+#include <sawt/chart_model.hpp>
+#include <sawt/explain.hpp>
+#include <sawt/notice.hpp>
+#include <sawt/participation.hpp>
+#include <sawt/plan.hpp>
+#include <sawt/purpose.hpp>
+#include <sawt/workshop.hpp>
+
+#include <nlohmann/json.hpp>
+
+#include <limits>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+namespace sawt::exporting {
+
+// How many options a verdict may name (sentence_of): on paper there is room for all.
+inline constexpr std::size_t name_all = std::numeric_limits<std::size_t>::max();
+
+// The voters of one stakeholder group, or of the small ones together: `id` is then "others" and `merged` has theirs;
+// "none" is nobody's group.
+struct group_cut {
+    std::string id;
+    std::vector<std::string> merged;
+    std::uint64_t ballots = 0;
+    std::uint64_t voters = 0;           // who could vote; of a closed round as it was at the close
+    std::vector<group_figure> figures;  // in ballot-paper order; empty where only turnout is told
+};
+
+// Who voted what in a named vote, and in a secret one the codes by which voters find theirs.
+struct named_ballot {
+    std::string name;
+    std::string ballot;  // canonical JSON
+    std::uint32_t card = 0;
+};
+
+// An approved or answered audience question.
+struct public_question {
+    std::string text;
+    std::uint64_t votes = 0;
+    bool is_answered = false;
+};
+
+// One round of one vote.
+struct decision {
+    item plan;               // as it stands now
+    std::size_t number = 0;  // of the vote on the agenda, from 1
+    round_number round = 1;
+    round_number rounds = 1;  // of the vote
+    bool stands = false;      // its verdict is that of the vote (item_state::standing)
+    bool speaks = false;      // for the vote, in one line: the round that stands, else the one that tells why none does
+    item_status status = item_status::waiting;
+    bool revealed = false;
+    bool is_announced = false;  // of a runoff, as in vote_round
+    std::optional<step> opened,
+        closed;  // the newest of each; a round that was opened again is not closed until it is closed again
+    item_role role = item_role::poll;
+    std::vector<notice> notices;
+    std::string check;
+    std::uint64_t ballots = 0;
+    channels by_channel;
+    std::uint64_t voters = 0;  // who could vote; of a closed round as it was at the close
+    turnout_basis basis = turnout_basis::present;
+    refusals refused;       // ballots that did not count, by reason (sawt/refusal.hpp)
+    nlohmann::json result;  // R of the protocol
+    verdict decided;
+    sawt::sheet sheet;  // which says something only of a closed round, and names all that is adopted
+    chart_model chart;
+    std::vector<group_cut> groups;
+    std::vector<named_ballot> by_name;  // by name or code, of those that count; empty unless the vote has them
+    std::vector<std::vector<std::string>> stacks;  // texts that were put together, without covered ones
+    explanation why;
+    bool is_annulled = false;
+    std::set<std::string, std::less<>> struck_options;  // the ids of annulled options
+
+    bool is_void() const { return is_annulled; }
+    bool is_void(std::string_view option) const { return struck_options.contains(option); }
+    bool has_result() const;
+    bool adopts(std::string_view option) const {
+        return status == item_status::closed && is_shown_as_adopted(plan, decided, option);
+    }
+    std::uint64_t refused_ballots() const;
+};
+
+// What the strategy says of the workshop, beside the plan.
+struct strategy_record {
+    std::string code;
+    local_text title;
+    bool is_sample = false;
+    letterhead paper;
+    utc_seconds held = 0;  // when the first vote was opened; 0: there was none
+    workshop_attendance attendance;
+    strategy_plan plan;
+    branding look{};
+    bool has_cards = false;       // a helper's name is then "#7" for a card without a listed holder
+    std::string language{};       // the workshop's first
+    utc_seconds now = 0;          // decides what is overdue
+    bool omits_progress = false;  // some was recorded, and the plan is shown as adopted
+};
+
+strategy_record strategy_record_of(const workshop& of, utc_seconds now);
+
+// Leaves the plan as it was adopted.
+void omit_progress(strategy_record& told);
+
+// 7 for "#7"; 0 for any other name.
+std::uint32_t card_in_name(std::string_view name);
+
+struct minutes {
+    std::string code;
+    agenda plan;  // as prepared
+    // The meeting, from the first opening of a vote to the last close. Before any vote, both are its creation.
+    utc_seconds began = 0, ended = 0;
+    utc_seconds until = 0;  // the last entry
+    entry_number entries = 0;
+    bool ends_early = false;          // a secret vote was open, so what follows its opening is not in here
+    std::string root;                 // of the log's tree, in hexadecimal
+    bool has_weights = false;         // in some vote
+    std::vector<group_cut> joined;    // empty where the workshop has no groups
+    std::vector<item> items;          // as they stand now, in agenda order
+    std::vector<decision> decisions;  // in agenda order, rounds in theirs
+    std::vector<step> steps;
+    std::vector<result_event> history;
+    strategy_record strategy;
+    std::vector<public_question> questions;  // most votes first
+    std::uint64_t withheld_questions = 0;    // pending or hidden
+    card_totals cards;
+    image_files images;  // minutes_of leaves this empty, because files are not in the log
+
+    const decision* of(std::string_view item, round_number round) const;
+
+    // The round that speaks for a vote; null if there is no such vote.
+    const decision* of(std::string_view item) const;
+};
+
+// Projects are overdue as of `now`, or else as of the last entry.
+minutes minutes_of(const chronicle& of, utc_seconds now = 0);
+
+// A number of a result: whole, "p/q", or one that is not exact and for showing only. Nothing where there is none.
+std::optional<rational> number_in(const nlohmann::json& value);
+
+// The member at the end of the path, or null.
+const nlohmann::json& at(const nlohmann::json& in, std::initializer_list<std::string_view> path);
+
+}  // namespace sawt::exporting

@@ -1,0 +1,50 @@
+#include "server/export/content/objective_text.hpp"
+
+#include "server/export/html.hpp"
+#include "server/export/content/sheet_text.hpp"
+#include "server/export/content/strategy_parts.hpp"
+#include "server/export/words.hpp"
+
+namespace sawt::exporting {
+
+std::string share_text(const voice& in, bool counts_points, const decimal& percent) {
+    return in(counts_points ? words::plan_share_points : words::plan_share_votes, in.percent(percent));
+}
+
+std::string share_text(const voice& in, const plan_objective& of) {
+    if (!of.share) return {};
+    const std::string share = share_text(in, of.counts_points, of.percent);
+    return of.is_weighted ? as_weighted(in, share) : share;
+}
+
+std::string people_text(const voice& in, const plan_objective& of) {
+    if (of.people == 0) return {};
+    return in(
+        of.counts_points ? words::plan_gave_points : words::plan_voted_for, rational(of.people), in.number(of.ballots));
+}
+
+std::string support_text(const voice& in, const plan_objective& of) {
+    const std::string share = share_text(in, of), people = people_text(in, of);
+    return share.empty() || people.empty() ? share + people : in(words::plan_support_both, share, people);
+}
+
+std::string tie_label(const voice& in, const plan_objective& of) {
+    if (!of.runoff) return of.tied_with.empty() ? "" : std::string(in(words::plan_by_tie_break));
+    std::vector<std::string> against;
+    for (const plan_runoff::rival& one : of.runoff->over)
+        if (one.votes) against.push_back(in.number(*one.votes));
+    if (!of.runoff->votes || against.empty()) return std::string(in(words::plan_by_runoff));
+    return in(words::plan_runoff_votes, *of.runoff->votes, joined(against, in(words::and_)), in(words::plan_by_runoff));
+}
+
+std::string tie_sentence(const voice& in, const plan_objective& of) {
+    std::vector<std::string> others;
+    if (of.runoff) {
+        for (const plan_runoff::rival& one : of.runoff->over) others.push_back(quoted_name(in, in.text(one.text)));
+        return in(words::plan_runoff, joined(others, in(words::and_)), tie_label(in, of));
+    }
+    for (const local_text& other : of.tied_with) others.push_back(isolated(in.text(other)));
+    return others.empty() ? "" : in(words::plan_tie_break, joined(others, in(words::and_)));
+}
+
+}  // namespace sawt::exporting

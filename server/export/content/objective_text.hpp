@@ -1,0 +1,26 @@
+// Why a priority is an objective: its support with units, and how a tie for its place was settled. Pure.
+#pragma once
+
+#include "server/export/voice.hpp"
+
+#include <sawt/plan.hpp>
+
+#include <string>
+
+namespace sawt::exporting {
+
+// "16% of the points"; "" where the method has no shares.
+std::string share_text(const voice& in, bool counts_points, const decimal& percent);
+std::string share_text(const voice& in, const plan_objective& of);
+
+// "22 of 40 people gave it points"; "" where the ballots do not say.
+std::string people_text(const voice& in, const plan_objective& of);
+
+// Both of these.
+std::string support_text(const voice& in, const plan_objective& of);
+
+// How its tie was settled, as a short label and as a sentence; "" if there was none.
+std::string tie_label(const voice& in, const plan_objective& of);
+std::string tie_sentence(const voice& in, const plan_objective& of);
+
+}  // namespace sawt::exporting

@@ -1,0 +1,55 @@
+#include "server/export/content/participation_text.hpp"
+
+#include "server/export/words.hpp"
+
+#include <array>
+
+namespace sawt::exporting::content {
+
+std::string attendance_figure(const voice& in, const workshop_attendance& attendance) {
+    constexpr std::array bases{
+        words::attendance_devices, words::attendance_hands, words::attendance_cards, words::attendance_head_count};
+    return in.number(attendance.people) + " (" + std::string(in(bases.at(static_cast<std::size_t>(attendance.basis)))) +
+        ")";
+}
+
+std::string attendance_sentences(const voice& in, const workshop_attendance& attendance, utc_seconds day) {
+    const std::string met = in(words::summary_met, rational(attendance.people), in.date(day));
+    if (attendance.basis == attendance_basis::cards || attendance.basis == attendance_basis::head_count) return met;
+    const bool has_hands = attendance.basis == attendance_basis::devices_and_hands;
+    return met + " " + std::string(in(has_hands ? words::summary_by_hands : words::summary_by_device));
+}
+
+std::string groups_basis_text(const voice& in, const workshop_attendance& attendance) {
+    return attendance.people == attendance.recorded ? "" : std::string(in(words::attendance_groups));
+}
+
+std::string ballots_text(const voice& in, const decision& of) {
+    return of.voters == 0 ? in.number(of.ballots) : in(words::n_of_m, in.number(of.ballots), in.number(of.voters));
+}
+
+std::string turnout_text(const voice& in, const decision& of) {
+    if (of.voters == 0) return ballots_text(in, of);
+    return ballots_text(in, of) + " (" + in.percent(turnout_percent(of.plan, of.ballots, of.voters)) + ")";
+}
+
+std::string_view turnout_basis_text(const voice& in, const decision& of) {
+    if (of.basis == turnout_basis::present && of.by_channel.hands > 0) return in(words::basis_present_hands);
+    constexpr std::array bases{
+        words::basis_present, words::basis_joined, words::basis_eligible, words::basis_cards, words::basis_groups};
+    return in(bases.at(static_cast<std::size_t>(of.basis)));
+}
+
+std::string channels_text(const voice& in, const channels& by) {
+    if (by.hands + by.tablet == 0) return {};
+    std::string text;
+    const auto add = [&](std::uint64_t count, const std::string& part) {
+        if (count > 0) text.append(text.empty() ? "" : " · ").append(part);
+    };
+    add(by.phone, in(words::channel_phone, rational(by.phone)));
+    add(by.hands, in(words::channel_hands, rational(by.hands)));
+    add(by.tablet, in(words::channel_tablet, in.number(by.tablet)));
+    return text;
+}
+
+}  // namespace sawt::exporting::content

@@ -1,0 +1,33 @@
+// Attendance and turnout (sawt/participation.hpp) in words, each with what it was counted by. Pure.
+#pragma once
+
+#include "server/export/content/minutes.hpp"
+#include "server/export/voice.hpp"
+
+#include <string>
+#include <string_view>
+
+namespace sawt::exporting::content {
+
+// "45 (counted by device)"
+std::string attendance_figure(const voice& in, const workshop_attendance& attendance);
+
+// "45 people took part in the workshop on …", and how they were counted.
+std::string attendance_sentences(const voice& in, const workshop_attendance& attendance, utc_seconds day);
+
+// Why the groups do not add up to the head count; "" if they do.
+std::string groups_basis_text(const voice& in, const workshop_attendance& attendance);
+
+// "38 of 40"
+std::string ballots_text(const voice& in, const decision& of);
+
+// "115 of 120 (96%)"
+std::string turnout_text(const voice& in, const decision& of);
+
+// "out of the eligible voters"
+std::string_view turnout_basis_text(const voice& in, const decision& of);
+
+// "43 phones · 12 hands · 5 on the tablet"; "" where all came from phones.
+std::string channels_text(const voice& in, const channels& by);
+
+}  // namespace sawt::exporting::content

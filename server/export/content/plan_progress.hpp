@@ -1,0 +1,36 @@
+// The progress of a plan's projects, for the plan page, the report, the Word file and the workbook. Pure.
+#pragma once
+
+#include "server/export/content/strategy.hpp"
+
+namespace sawt::exporting {
+
+// The local day of `now`, as in "2028-03-15".
+std::string local_day(const voice& in, utc_seconds now);
+
+// Whether outputs show its status: the plan is tracked, and the project is in its total or has a timeline.
+bool is_followed(const strategy_plan& plan, const plan_project& project);
+
+std::string_view project_status_name(const voice& in, project_status status);
+
+// In the voice's language if it is translated, else as first written; "" for none.
+std::string news_text(const voice& in, const project_update& update);
+std::string latest_news_text(const voice& in, const plan_project& project);
+
+// The totals as of `now`, and each project with its status.
+strategy_part progress_part(const voice& in, const strategy_plan& plan, utc_seconds now);
+
+struct project_event {
+    const plan_project* project;
+    const project_update* update;
+};
+
+// The updates of all projects, newest first. They point into `plan`.
+std::vector<project_event> project_events(const strategy_plan& plan);
+strategy_part timeline_part(const voice& in, const strategy_plan& plan);
+
+// Marks the cells that hold a project's answer or news in another script, without a translation. `plan` is not yet
+// translated. Marks nothing until the plan is tracked or has a translation into the voice's language.
+void mark_untranslated(const voice& in, const strategy_plan& plan, std::vector<strategy_part>& parts);
+
+}  // namespace sawt::exporting

@@ -1,0 +1,348 @@
+#include "server/export/content/strategy.hpp"
+
+#include "server/export/html.hpp"
+#include "server/export/content/objective_text.hpp"
+#include "server/export/content/plan_progress.hpp"
+#include "server/export/content/strategy_parts.hpp"
+#include "server/export/words.hpp"
+#include "server/export/content/notice_text.hpp"
+#include "server/export/content/participation_text.hpp"
+#include "server/export/content/sheet_text.hpp"
+
+#include <algorithm>
+
+namespace sawt::exporting {
+
+namespace {
+
+std::vector<std::string> lines_in(const voice& in, const std::vector<local_text>& lines) {
+    std::vector<std::string> texts;
+    for (const local_text& line : lines) texts.push_back(isolated(in.text(line)));
+    return texts;
+}
+
+strategy_cell step_cell(const voice& in, const plan_project& of) {
+    strategy_cell cell = cell_or(in, of.step, words::plan_to_fill);
+    cell.beneath = due_text(in, of.by);
+    return cell;
+}
+
+bool has_projects(const plan_objective& of) {
+    return std::ranges::count(of.projects, false, &plan_project::is_void) > 0;
+}
+
+strategy_part objectives(const voice& in, const strategy_plan& plan) {
+    strategy_part part{std::string(in(words::plan_objectives)), {}, {}, {}};
+    if (plan.objectives.empty()) {
+        part.paragraphs.emplace_back(in(words::plan_no_objectives));
+        return part;
+    }
+    for (const word head : {words::number_sign, words::plan_objective, words::plan_support, words::plan_lead,
+             words::plan_step, words::plan_cost, words::plan_sign})
+        part.table.heads.emplace_back(in(head));
+    part.table.widths = {5, 27, 15, 12, 15, 13, 13};
+    std::uint64_t number = 0;
+    for (const plan_objective& one : plan.objectives) {
+        const auto planned = std::ranges::find_if(one.projects, &plan_project::is_planned);
+        const plan_project none, &project = planned == one.projects.end() ? none : *planned;
+        const std::string share = share_text(in, one), people = people_text(in, one);
+        if (!one.annulled.empty()) {
+            auto& row = part.table.rows.emplace_back(part.table.heads.size());
+            row[0].text = in.number(++number);
+            row[1] = {in.text(one.text), annulment_text(in, one), false, true};
+            continue;
+        }
+        std::vector<std::string> notes = lines_in(in, one.answers);
+        if (std::string tie = tie_label(in, one); !tie.empty()) notes.push_back(std::move(tie));
+        auto& row = part.table.rows.emplace_back(std::vector<strategy_cell>{{in.number(++number), ""},
+            {in.text(one.text), joined(notes, " · ")}, {share.empty() ? people : share, share.empty() ? "" : people}});
+        if (planned == one.projects.end()) {
+            row.push_back(cell_or(in, "", has_projects(one) ? words::plan_none_selected : words::plan_none_proposed));
+            row.resize(part.table.heads.size());
+            continue;
+        }
+        strategy_cell lead = cell_or(in, project.lead, words::plan_nobody);
+        lead.beneath = project.what;
+        strategy_cell cost =
+            cell_or(in, project.cost ? cost_text(in, *project.cost, plan.money) : "", words::plan_to_fill);
+        if (std::ranges::count(one.projects, true, &plan_project::is_planned) > 1)
+            cost.beneath = in(words::plan_cost_of, number_cell(in, project).text);
+        row.insert(row.end(), {lead, step_cell(in, project), cost, cell_or(in, project.sign, words::plan_to_fill)});
+    }
+    return part;
+}
+
+strategy_table project_table(const voice& in, const strategy_plan& plan, const plan_objective& one, bool with_names) {
+    strategy_table table;
+    for (const word head : {words::number_sign, words::plan_activity, words::plan_lead, words::plan_with,
+             words::plan_first_step, words::plan_by, words::plan_cost, words::plan_sign, words::plan_supporters})
+        table.heads.emplace_back(in(head));
+    table.widths = {5, 18, 12, 11, 13, 10, 10, 10, 11};
+    for (const plan_project& each : one.projects) {
+        if (each.is_void) continue;
+        std::vector<std::string> beneath;
+        if (each.funding)
+            beneath.push_back(funding_text(in, each));
+        else if (each.is_chosen)
+            beneath.emplace_back(in(words::plan_chosen));
+        else if (plan.has_chosen)
+            beneath.emplace_back(in(words::document_not_selected));
+        if (!each.helpers.empty()) beneath.push_back(helpers_text(in, each, with_names));
+        table.rows.push_back({number_cell(in, each),
+            {each.what.empty() ? std::string(in(words::plan_to_fill)) : each.what, joined(beneath, " · "),
+                each.what.empty()},
+            cell_or(in, each.lead, words::plan_nobody), cell_or(in, each.with, words::plan_nobody),
+            cell_or(in, each.step, words::plan_to_fill), cell_or(in, due_text(in, each.by), words::plan_to_fill),
+            cell_or(in, each.cost ? cost_text(in, *each.cost, plan.money) : "", words::plan_to_fill),
+            cell_or(in, each.sign, words::plan_to_fill), {each.votes > 0 ? in.number(each.votes) : "", ""}});
+    }
+    return table;
+}
+
+std::string loose_end(const voice& in, const plan_loose_end& end) {
+    using kind = plan_loose_end::kind;
+    const std::string name = isolated(in.text(end.text));
+    switch (end.is) {
+        case kind::tied: return in(words::plan_open_tied, name);
+        case kind::vacant: return in(words::plan_open_vacant, name);
+        case kind::not_adopted: return in(words::plan_open_not_adopted, name);
+        case kind::no_project: return in(words::plan_open_no_project, name);
+        case kind::no_lead: return in(words::plan_open_no_lead, name);
+        case kind::no_date: return in(words::plan_open_no_date, name);
+        case kind::no_cost: return in(words::plan_open_no_cost, name);
+        case kind::not_chosen: return in(words::plan_open_not_chosen, name);
+        case kind::unanswered: return in(words::plan_open_unanswered, name);
+        case kind::no_ballots: return in(words::plan_open_no_ballots, name);
+        case kind::no_objective: return in(words::plan_open_no_objective, name);
+        case kind::contradiction: break;
+    }
+    return in(words::plan_open_contradiction, name);
+}
+
+void label_cards(const voice& in, strategy_plan& plan) {
+    for_each_priority(plan, [&](plan_objective& objective) {
+        for (plan_project& project : objective.projects)
+            for (std::string& name : project.helpers)
+                if (const std::uint32_t card = card_in_name(name); card != 0) name = voter_label(in, "", card);
+    });
+}
+
+}  // namespace
+
+strategy_cell cell_or(const voice& in, std::string text, word missing) {
+    const bool is_missing = text.empty();
+    return {is_missing ? std::string(in(missing)) : std::move(text), "", is_missing};
+}
+
+std::string joined(const std::vector<std::string>& texts, std::string_view between) {
+    std::string all;
+    for (const std::string& one : texts) all.append(all.empty() ? "" : between).append(one);
+    return all;
+}
+
+strategy_cell number_cell(const voice& in, const plan_project& of) {
+    return {of.number.empty() ? "–" : in.digits(of.number), ""};
+}
+
+std::string annulment_text(const voice& in, const plan_objective& of) {
+    return in(words::plan_annulled, isolated(in.text(of.annulled)));
+}
+
+std::vector<const plan_project*> counted_projects(const strategy_plan& plan) {
+    std::vector<const plan_project*> all;
+    for (const plan_objective& objective : plan.objectives)
+        for (const plan_project& one : objective.projects)
+            if (one.is_planned) all.push_back(&one);
+    std::ranges::stable_sort(all, std::greater{}, &plan_project::votes);
+    return all;
+}
+
+std::string funding_text(const voice& in, const plan_project& of) {
+    if (!of.funding) return {};
+    const auto& [amount, money] = *of.funding;
+    return of.is_chosen ? in(words::plan_funded, cost_text(in, {amount, amount}, money))
+                        : std::string(in(words::plan_not_funded));
+}
+
+std::string total_text(const voice& in, const strategy_plan& plan) {
+    std::string allocations;
+    for (const auto& [available, allocated] : plan.budgets)
+        allocations += in(words::plan_allocated, cost_text(in, {allocated, allocated}, available.money),
+                           cost_text(in, {available.amount, available.amount}, available.money)) +
+            " ";
+    if (!plan.cost) return allocations;
+    const word of_all = plan.not_adopted.empty() ? words::plan_total_all : words::plan_total_adopted;
+    std::string text =
+        allocations + in(plan.has_chosen ? words::plan_total_chosen : of_all, cost_text(in, *plan.cost, plan.money));
+    if (plan.remaining_cost)
+        text += " " +
+            in(words::plan_total_remaining, rational(plan.dropped_projects),
+                cost_text(in, *plan.remaining_cost, plan.money));
+    std::vector<std::string> unknown;
+    for (const plan_project* one : counted_projects(plan))
+        if (!one->cost) unknown.push_back(isolated(one->what.empty() ? number_cell(in, *one).text : one->what));
+    return unknown.empty() ? text : text + " " + in(words::plan_total_without, joined(unknown, in(words::and_)));
+}
+
+strategy_part chosen_projects(const voice& in, const strategy_plan& plan) {
+    strategy_part part{std::string(in(words::plan_selected)), {}, {}, {}, true};
+    if (std::string total = total_text(in, plan); !total.empty()) part.paragraphs.push_back(std::move(total));
+    for (const word head :
+        {words::number_sign, words::plan_project, words::plan_lead, words::plan_by, words::plan_cost})
+        part.table.heads.emplace_back(in(head));
+    part.table.widths = {5, 42, 19, 15, 19};
+    for (const plan_project* one : counted_projects(plan)) {
+        part.table.rows.push_back({number_cell(in, *one), cell_or(in, one->what, words::plan_to_fill),
+            cell_or(in, one->lead, words::plan_nobody), cell_or(in, due_text(in, one->by), words::plan_to_fill),
+            cell_or(in, one->cost ? cost_text(in, *one->cost, plan.money) : "", words::plan_to_fill)});
+        part.table.rows.back().back().beneath = funding_text(in, *one);
+    }
+    return part;
+}
+
+std::string helpers_text(const voice& in, const plan_project& of, bool with_names) {
+    std::string many = in(words::plan_helpers, rational(of.helpers.size()));
+    std::vector<std::string> names;
+    for (const std::string& name : of.helpers)
+        if (!name.empty()) names.push_back(isolated(name));
+    return with_names && !names.empty() ? in(words::pair, many, joined(names, in(words::and_))) : many;
+}
+
+strategy_part objective_part(
+    const voice& in, const strategy_plan& plan, const plan_objective& one, std::uint64_t number, bool with_names) {
+    strategy_part part{in.number(number) + ". " + isolated(in.text(one.text)), {}, {}, {}};
+    if (!one.annulled.empty()) {
+        part.paragraphs.push_back(annulment_text(in, one));
+        return part;
+    }
+    std::vector<std::string> why;
+    if (std::string support = support_text(in, one); !support.empty()) why.push_back(std::move(support));
+    if (one.ideas > 0) why.push_back(in(words::plan_ideas, rational(one.ideas)));
+    if (!one.answers.empty()) why.push_back(in(words::plan_answers, joined(lines_in(in, one.answers), " · ")));
+    if (!why.empty()) part.paragraphs.push_back(joined(why, " · "));
+    if (std::string tie = tie_sentence(in, one); !tie.empty()) part.paragraphs.push_back(std::move(tie));
+    if (!has_projects(one)) {
+        part.paragraphs.emplace_back(in(words::plan_no_project));
+        return part;
+    }
+    part.table = project_table(in, plan, one, with_names);
+    return part;
+}
+
+strategy_part not_adopted_part(const voice& in, const strategy_plan& plan, const plan_objective& one, bool with_names) {
+    return {in(words::plan_not_adopted, isolated(in.text(one.text))), {std::string(in(words::plan_not_adopted_is))},
+        project_table(in, plan, one, with_names), {}};
+}
+
+strategy_part support_requested(const voice& in, const strategy_plan& plan) {
+    strategy_part part{std::string(in(words::plan_asked)), {}, {}, {}};
+    for (const plan_objective& objective : plan.objectives)
+        for (const plan_project& one : objective.projects)
+            if (one.is_planned && !one.with.empty())
+                part.points.push_back(in(words::plan_ask, isolated(one.with),
+                    isolated(one.what.empty() ? in.text(objective.text) : one.what)));
+    if (!part.points.empty()) part.paragraphs.emplace_back(in(words::plan_asked_about));
+    if (plan.cost && !plan.has_chosen) part.points.push_back(total_text(in, plan));
+    return part;
+}
+
+strategy_part open_issues(const voice& in, const strategy_plan& plan) {
+    strategy_part part{std::string(in(words::part_open)), {}, {}, {}};
+    for (const plan_loose_end& end : plan.open) part.points.push_back(loose_end(in, end));
+    return part;
+}
+
+strategy_plan plan_in_language(const voice& in, const strategy_record& told) {
+    strategy_plan plan = translated(in, told.plan);
+    if (told.has_cards) label_cards(in, plan);
+    return plan;
+}
+
+strategy_plan translated(const voice& in, strategy_plan plan) {
+    for_each_priority(plan, [&](plan_objective& objective) {
+        for (plan_project& one : objective.projects)
+            for (const auto& [question, text] : free_answers(one)) {
+                const auto& by_language = one.translations[question];
+                const auto found = by_language.find(std::string(in.language()));
+                if (found == by_language.end()) continue;
+                if (text == &one.what)
+                    for (plan_loose_end& end : plan.open)
+                        if (end.text == local_text{{{"", one.what}}}) end.text = {{{"", found->second}}};
+                *text = found->second;
+            }
+    });
+    return plan;
+}
+
+std::string due_text(const voice& in, std::string_view by) {
+    if (by.size() < 7) return {};
+    const bool has_day = by.size() == 10;
+    const std::chrono::sys_seconds at(
+        std::chrono::seconds(from_iso(std::string(by) + (has_day ? "" : "-01") + "T00:00:00Z")));
+    return in.date(std::chrono::floor<std::chrono::days>(at), has_day ? date_length::day : date_length::month);
+}
+
+std::string cost_text(const voice& in, const cost_band& cost, const std::string& money) {
+    const std::string above = in.number(cost.above), unit = money.empty() ? "" : " " + money;
+    if (!cost.upto) return in(words::plan_cost_above, above + unit);
+    const std::string upto = in.number(*cost.upto) + unit;
+    // Without an isolate, a Latin currency would turn the amount left to right, unlike the ranges beside it.
+    if (*cost.upto == cost.above)
+        return above + (in.is_right_to_left() && !money.empty() ? " " + isolated(money) : unit);
+    return cost.above == 0 ? in(words::plan_cost_upto, upto) : in(words::plan_cost_between, above, upto);
+}
+
+strategy strategy_of(const voice& in, const strategy_record& told, bool with_names) {
+    const strategy_plan plan = plan_in_language(in, told);
+    strategy all;
+    all.code = told.code;
+    all.logos = logos_of(in, told.look, {});
+    all.accent = told.look.accent;
+    all.host = in.text(told.paper.host);
+    all.logo = told.paper.logo;
+    all.kind = in(words::plan_title);
+    all.title = in.text(told.title);
+    all.held = in.text(told.paper.place);
+    if (told.held > 0)
+        all.held +=
+            (all.held.empty() ? "" : " · ") + in.date(told.held) + " " + isolated("(" + in.zone(told.held) + ")");
+    all.people = in(words::pair, in(words::people_joined), content::attendance_figure(in, told.attendance));
+    if (told.is_sample) all.sample = in(words::sample);
+    if (plan.is_tracked) all.parts.push_back(progress_part(in, plan, told.now));
+    if (!plan.objectives.empty()) all.parts.push_back(written_summary(in, told, plan));
+    if (plan.has_chosen) all.parts.push_back(chosen_projects(in, plan));
+    all.parts.push_back(objectives(in, plan));
+    for (const plan_notices& vote : plan.notices)
+        for (const std::string& text : content::notice_texts(in, vote.notices, notice_prominence::beside))
+            all.parts.back().points.push_back(in(words::pair, quoted_name(in, in.text(vote.title)), text));
+    std::uint64_t number = 0;
+    for (const plan_objective& one : plan.objectives)
+        all.parts.push_back(objective_part(in, plan, one, ++number, with_names));
+    for (const plan_objective& one : plan.not_adopted) all.parts.push_back(not_adopted_part(in, plan, one, with_names));
+    if (told.omits_progress) {
+        auto& first = all.parts.front().paragraphs;
+        first.emplace(first.begin(), in(words::plan_as_adopted_is));
+    }
+    if (strategy_part part = timeline_part(in, plan); !part.table.rows.empty()) all.parts.push_back(std::move(part));
+    if (in.language() != told.language) mark_untranslated(in, told.plan, all.parts);
+    if (strategy_part part = support_requested(in, plan); !part.points.empty()) all.parts.push_back(std::move(part));
+    if (!plan.equal.empty()) all.parts.push_back({std::string(in(words::plan_firm)), {in.text(plan.equal)}, {}, {}});
+    if (strategy_part part = open_issues(in, plan); !part.points.empty()) all.parts.push_back(std::move(part));
+    for (const local_text& who : told.paper.signs) all.signatures.push_back(in.text(who));
+    if (all.signatures.empty()) all.signatures.assign(3, std::string(in(words::sign_here)));
+    all.proof =
+        plan.check.empty() ? in(words::plan_proof, told.code) : in(words::plan_proof_code, told.code, plan.check);
+    return all;
+}
+
+strategy public_strategy(const voice& in, strategy_record told, const plan_version& version) {
+    const bool has_progress = told.plan.is_tracked;
+    if (version.as_adopted) omit_progress(told);
+    strategy all = strategy_of(in, told, false);
+    if (has_progress)
+        all.other_version = {std::string(in(version.as_adopted ? words::plan_show_progress : words::plan_show_adopted)),
+            version.other_url};
+    return all;
+}
+
+}  // namespace sawt::exporting

@@ -1,0 +1,146 @@
+// The strategy document's annexes.
+#include "server/export/html.hpp"
+#include "server/export/content/sheet_text.hpp"
+#include "server/export/content/strategy_parts.hpp"
+#include "server/export/content/notice_text.hpp"
+#include "server/export/words.hpp"
+#include "server/export/content/history_text.hpp"
+#include "server/export/content/idea_sources.hpp"
+#include "server/export/content/participation_text.hpp"
+
+#include <utility>
+
+namespace sawt::exporting {
+
+namespace {
+
+strategy_part also_said(const voice& in, const minutes& told) {
+    strategy_part part{std::string(in(words::plan_said)), {}, {}, {}};
+    for (const decision& one : told.decisions)
+        if (has_final_result(one) && one.role != item_role::aside &&
+            at(one.result, {"categories"}).is_null())  // else its board has them
+            for (std::string& idea : left_ideas(in, told, one)) part.points.push_back(isolated(std::move(idea)));
+    if (!part.points.empty()) part.paragraphs.emplace_back(in(words::plan_said_is));
+    return part;
+}
+
+// By question, as documents write them.
+project_answers answer_texts(const voice& in, const plan_project& project, const std::string& money) {
+    project_answers texts{
+        {"by", due_text(in, project.by)}, {"cost", project.cost ? cost_text(in, *project.cost, money) : ""}};
+    for (const auto& [question, text] : free_answers(project)) texts[question] = *text;
+    return texts;
+}
+
+project_answers original_texts(const voice& in, const plan_project& project, const std::string& money) {
+    project_answers texts = answer_texts(in, project, money);
+    for (const auto& [question, text] : project.original)
+        texts[question] = question == "by" ? due_text(in, text) : text;
+    if (project.original_cost) texts["cost"] = cost_text(in, *project.original_cost, money);
+    return texts;
+}
+
+std::vector<const plan_project*> all_projects(const strategy_plan& plan) {
+    std::vector<const plan_project*> all;
+    for_each_priority(plan, [&](const plan_objective& priority) {
+        for (const plan_project& one : priority.projects) all.push_back(&one);
+    });
+    return all;
+}
+
+// What the tables themselves wrote, wherever this document shows a correction or a translation instead.
+strategy_part original_wording(const voice& in, const minutes& told) {
+    strategy_part part{std::string(in(words::plan_original)), {}, {}, {}};
+    for (const word head : {words::number_sign, words::question, words::plan_original_text, words::report_now})
+        part.table.heads.emplace_back(in(head));
+    part.table.widths = {8, 18, 37, 37};
+    const std::map<std::string, word> questions{{"what", words::plan_project}, {"lead", words::plan_lead},
+        {"with", words::plan_with}, {"step", words::plan_first_step}, {"by", words::plan_by},
+        {"cost", words::plan_cost}, {"sign", words::plan_sign}};
+    const strategy_plan &plan = told.strategy.plan, shown = translated(in, plan);
+    const auto as_written = all_projects(plan), as_shown = all_projects(shown);
+    for (std::size_t i = 0; i < as_written.size(); ++i) {
+        const plan_project& one = *as_written[i];
+        project_answers now = answer_texts(in, *as_shown[i], plan.money);
+        for (const auto& [question, text] : original_texts(in, one, plan.money))
+            if (!text.empty() && text != now[question])
+                part.table.rows.push_back({number_cell(in, one), {std::string(in(questions.at(question))), ""},
+                    {text, ""}, {now[question], ""}});
+    }
+    return part;
+}
+
+std::string came_to(const voice& in, const decision& of) {
+    if (of.status != item_status::closed) return std::string(status_name(in, of.status));
+    // Each option has a line: names of the other direction are hard to read in a running list.
+    std::string text = outcome_text(in, of);
+    const std::string between = "\u2069" + std::string(in(words::and_)) + "\u2068";
+    // A tie is a sentence that goes on after its names.
+    if (of.decided.is != verdict::kind::tied)
+        for (std::size_t at = text.find(between); at != std::string::npos; at = text.find(between, at))
+            text.replace(at, between.size(), "\u2069\n\u2068");
+    return text;
+}
+
+strategy_table votes_table(const voice& in, const std::vector<const decision*>& votes) {
+    strategy_table table{{}, {5, 30, 39, 12, 14}, {}};
+    for (const word head : {words::number_sign, words::question, words::result, words::ballots, words::check_code})
+        table.heads.emplace_back(in(head));
+    for (const decision* one : votes)
+        table.rows.push_back(
+            {{in.number(one->number), ""}, {in.text(one->plan.title), std::string(method_name(in, one->plan.method))},
+                {came_to(in, *one), joined(content::beside_result(in, *one), "\n")},
+                {content::ballots_text(in, *one), content::channels_text(in, one->by_channel)}, {one->check, ""}});
+    return table;
+}
+
+std::vector<const decision*> listed_votes(const minutes& told, content::document_kind kind) {
+    std::vector<const decision*> votes;
+    for (const decision& one : told.decisions)
+        if (one.speaks && content::coverage_of(told, one, kind) != content::coverage::omitted) votes.push_back(&one);
+    return votes;
+}
+
+// A runoff that settled a tie is described with the result.
+strategy_part vote_history_part(const voice& in, const minutes& told, const std::vector<const decision*>& votes) {
+    strategy_part part{std::string(in(words::history)), {}, {}, {}};
+    const std::vector<history_line> history = history_of(in, told);
+    for (const decision* vote : votes) {
+        std::vector<std::string> sentences;
+        for (const history_line& line : history)
+            if (line.vote == vote && (line.kind != "runoff" || vote->decided.runoffs.empty()))
+                sentences.push_back(line.outcome.empty() ? line.text : line.text + " " + line.outcome);
+        for (const decision& round : told.decisions)
+            for (std::string& text : content::notice_texts(in, round.notices, notice_prominence::details))
+                if (round.plan.id == vote->plan.id && std::ranges::count(sentences, text) == 0)
+                    sentences.push_back(std::move(text));
+        const std::string name =
+            in(words::history_vote, in.number(vote->number), quoted_name(in, in.text(vote->plan.title)));
+        if (!sentences.empty()) part.points.push_back(in(words::pair, name, joined(sentences, " ")));
+    }
+    return part;
+}
+
+}  // namespace
+
+strategy_table summary_table(const voice& in, const minutes& told) {
+    std::vector<const decision*> votes = listed_votes(told, content::document_kind::minutes);
+    std::erase_if(votes, [&](const decision* one) { return !content::is_in_summary(told, *one); });
+    return votes_table(in, votes);
+}
+
+std::vector<strategy_part> strategy_annexes(
+    const voice& in, const minutes& told, content::document_kind kind, const std::string& proof) {
+    const std::vector<const decision*> votes = listed_votes(told, kind);
+    std::vector<strategy_part> parts{{std::string(in(words::plan_decided)), {}, votes_table(in, votes), {}}};
+    if (std::cmp_less(votes.size(), std::ranges::count(told.decisions, true, &decision::speaks)))
+        parts.front().notes.emplace_back(in(words::document_numbering));
+    parts.front().notes.push_back(proof);
+    if (strategy_part part = vote_history_part(in, told, votes); !part.points.empty()) parts.push_back(std::move(part));
+    if (strategy_part part = also_said(in, told); !part.points.empty()) parts.push_back(std::move(part));
+    if (kind == content::document_kind::minutes && !told.strategy.plan.objectives.empty()) return parts;
+    if (strategy_part part = original_wording(in, told); !part.table.rows.empty()) parts.push_back(std::move(part));
+    return parts;
+}
+
+}  // namespace sawt::exporting

@@ -1,0 +1,220 @@
+// The chapters of the strategy document, in their order. A chapter for which the log has nothing is left out.
+#include "server/export/accent.hpp"
+#include "server/export/content/chart_text.hpp"
+#include "server/export/content/history_text.hpp"
+#include "server/export/html.hpp"
+#include "server/export/content/plan_progress.hpp"
+#include "server/export/content/sheet_text.hpp"
+#include "server/export/content/strategy_parts.hpp"
+#include "server/export/content/swot_analysis.hpp"
+#include "server/export/content/notice_text.hpp"
+#include "server/export/words.hpp"
+#include "server/export/content/participation_text.hpp"
+
+#include <algorithm>
+#include <array>
+#include <iterator>
+
+namespace sawt::exporting {
+
+namespace {
+
+constexpr std::size_t chart_rows_on_page = 20, long_label_rows_on_page = 10, long_label_length = 75;
+
+using document_parts = std::vector<strategy_part>;
+
+void append_parts(document_parts& to, document_parts more) { std::ranges::move(more, std::back_inserter(to)); }
+
+strategy_part subsection(strategy_part part) {
+    part.level = 2;
+    return part;
+}
+
+document_parts summary_chapter(const voice& in, const minutes& told, const strategy_plan& plan,
+    content::document_kind kind, const std::string& people) {
+    const bool is_minutes = kind == content::document_kind::minutes;
+    document_parts parts{is_minutes ? strategy_part{std::string(in(words::document_summary)), {people}, {}, {}}
+                                    : written_summary(in, told.strategy, plan)};
+    strategy_part& summary = parts.front();
+    summary.begins_page = true;
+    if (is_minutes) {
+        summary.table = summary_table(in, told);
+        if (summary.table.rows.empty()) summary.paragraphs.emplace_back(in(words::plan_none));
+        return parts;
+    }
+    if (told.strategy.omits_progress) summary.paragraphs.emplace_back(in(words::plan_as_adopted_is));
+    if (plan.objectives.empty()) {
+        summary.paragraphs.emplace_back(in(words::plan_no_objectives));
+        return parts;
+    }
+    parts.push_back(subsection(adopted_priorities(in, plan)));
+    if (!plan.has_chosen) return parts;
+    parts.push_back(subsection(chosen_projects(in, plan)));
+    parts.back().table.widths = {7, 29, 19, 18, 27};
+    return parts;
+}
+
+document_parts participants_chapter(const voice& in, const minutes& told) {
+    strategy_part part{std::string(in(words::people_joined)), {}, {}, {}};
+    part.table = {{std::string(in(words::group)), std::string(in(words::people_joined))}, {75, 25}, {},
+        table_layout::list_with_total};
+    for (const group_cut& cut : told.joined)
+        if (cut.voters > 0)
+            part.table.rows.push_back({{group_name(in, told.plan, cut.id), ""}, {in.number(cut.voters), ""}});
+    if (part.table.rows.empty()) return {};
+    const workshop_attendance& attendance = told.strategy.attendance;
+    part.notes = {merged_groups_text(in, told, told.joined), content::groups_basis_text(in, attendance)};
+    if (attendance.people == attendance.recorded)
+        part.table.rows.push_back({{std::string(in(words::document_total)), ""}, {in.number(attendance.people), ""}});
+    else
+        part.table.layout = table_layout::list;
+    return {part};
+}
+
+// The SWOT analysis, and the other boards that participants filled.
+document_parts analysis_chapter(const voice& in, const minutes& told) {
+    document_parts parts{{std::string(in(words::document_analysis)), {}, {}, {}}};
+    const auto add = [&](word title, std::vector<std::string> paragraphs, category_board board) {
+        if (!board.fields.empty())
+            parts.push_back(
+                subsection({std::string(in(title)), std::move(paragraphs), {}, {}, false, std::move(board)}));
+    };
+    swot_analysis swot = swot_analysis_of(in, told);
+    add(words::document_swot, {swot.source}, std::move(swot.board));
+    for (const decision& one : told.decisions)
+        if (has_final_result(one) && one.role != item_role::swot && one.role != item_role::aside)
+            add(words::document_room_ideas, {question_text(in, one), std::string(in(words::document_added))},
+                category_board_of(in, one));
+    return parts.size() > 1 ? parts : document_parts{};
+}
+
+strategy_part result_part(
+    const voice& in, const minutes& told, const decision& of, std::string title, std::vector<std::string> lead) {
+    strategy_part part{std::move(title), std::move(lead), {}, {}};
+    part.paragraphs.push_back(headline_text(in, of));
+    std::ranges::move(
+        content::notice_texts(in, of.notices, notice_prominence::beside), std::back_inserter(part.paragraphs));
+    std::ranges::move(chart_remarks(in, of), std::back_inserter(part.paragraphs));
+    std::erase(part.paragraphs, "");
+    const bool has_long_labels = longest_chart_label(in, of) > long_label_length;
+    part.charts = result_charts(
+        in, of, document_accent(told.plan.look.accent), has_long_labels ? long_label_rows_on_page : chart_rows_on_page);
+    part.notes = {result_facts(in, of)};
+    if (!of.why.how.empty()) part.notes.push_back(in.text(of.why.how));
+    return part;
+}
+
+// The chapter of a vote that has a section.
+word chapter_of(const decision& of) {
+    if (of.role == item_role::election) return words::document_elections;
+    switch (purpose_of(of.plan)) {
+        case vote_purpose::motion: return words::document_resolutions;
+        case vote_purpose::selection: return words::decided;
+        case vote_purpose::poll: break;
+    }
+    return words::document_polls;
+}
+
+// A chapter for each vote on the plan's priorities, and then one for each other kind of vote.
+document_parts results_chapter(
+    const voice& in, const minutes& told, const strategy_plan& plan, content::document_kind kind) {
+    const std::vector<history_line> history = history_of(in, told);
+    const auto section = [&](const decision& of, std::string title, std::string lead) {
+        strategy_part part =
+            result_part(in, told, of, std::move(title), {std::move(lead), content::conditions_text(in, of)});
+        for (const history_line& line : history)
+            if (line.vote == &of && line.kind == "runoff" && !of.decided.runoffs.empty())
+                part.paragraphs.push_back(line.text);
+        return part;
+    };
+    document_parts parts;
+    for (const std::string& id : plan.priority_votes) {
+        const decision& priorities = *told.of(id);
+        parts.push_back(
+            section(priorities, std::string(in(words::document_priorities)), question_text(in, priorities)));
+        append_parts(parts, group_sections(in, told, priorities));
+    }
+    const auto has_section = [&](const decision& one) {
+        return has_final_result(one) && one.has_result() && std::ranges::count(plan.priority_votes, one.plan.id) == 0 &&
+            content::coverage_of(told, one, kind) == content::coverage::section;
+    };
+    std::uint64_t decisions = 0;
+    for (const word chapter :
+        {words::document_resolutions, words::document_elections, words::decided, words::document_polls}) {
+        document_parts votes;
+        for (const decision& one : told.decisions)
+            if (chapter_of(one).number == chapter.number && has_section(one))
+                votes.push_back(subsection(kind == content::document_kind::minutes
+                        ? section(one, isolated(in.text(one.plan.title)), "")
+                        : section(one, in(words::document_decision, in.number(++decisions)), question_text(in, one))));
+        if (!votes.empty()) parts.push_back({std::string(in(chapter)), {}, {}, {}});
+        append_parts(parts, std::move(votes));
+    }
+    return parts;
+}
+
+// What minutes say of a plan that has a document of its own: the votes that were left undecided.
+strategy_plan plan_for_minutes(strategy_plan plan) {
+    using kind = plan_loose_end::kind;
+    if (plan.objectives.empty()) return plan;
+    strategy_plan reduced;
+    for (plan_loose_end& end : plan.open)
+        if (end.is == kind::tied || end.is == kind::vacant || end.is == kind::no_ballots)
+            reduced.open.push_back(std::move(end));
+    return reduced;
+}
+
+document_parts progress_chapter(const voice& in, const strategy_plan& plan, utc_seconds now) {
+    if (!plan.is_tracked) return {};
+    strategy_part updates = subsection(timeline_part(in, plan));
+    updates.title = in(words::document_updates);
+    return {progress_part(in, plan, now), std::move(updates)};
+}
+
+// The open issues, with the objectives whose projects all lost the vote on where to start.
+strategy_part all_open_issues(const voice& in, const strategy_plan& plan) {
+    strategy_part part = open_issues(in, plan);
+    const auto is_proposed = [](const plan_project& one) { return !one.is_void; };
+    for (const plan_objective& one : plan.objectives)
+        if (plan.has_chosen && one.annulled.empty() && std::ranges::any_of(one.projects, is_proposed) &&
+            std::ranges::none_of(one.projects, &plan_project::is_chosen))
+            part.points.push_back(in(words::document_none_selected, quoted_name(in, in.text(one.text))));
+    return part;
+}
+
+strategy_part signatures_part(const voice& in, const std::vector<std::string>& names) {
+    const std::vector<int> widths(names.size(), static_cast<int>(100 / names.size()));
+    return {std::string(in(words::document_signatures)), {}, {names, widths, {}, table_layout::signatures}, {}};
+}
+
+}  // namespace
+
+strategy strategy_of(const voice& in, const minutes& told, content::document_kind kind) {
+    const bool is_minutes = kind == content::document_kind::minutes;
+    strategy all = strategy_of(in, told.strategy, true);
+    strategy_plan plan = plan_in_language(in, told.strategy);
+    if (is_minutes) plan = plan_for_minutes(std::move(plan));
+    all.kind = in(is_minutes ? words::document_minutes : words::document_strategy);
+    all.logos = logos_of(in, told.plan.look, told.images);
+    if (told.ends_early) all.warning = in(words::ends_early, in.number(told.entries));
+
+    document_parts parts = summary_chapter(in, told, plan, kind, all.people);
+    const std::size_t summary_end = parts.size();
+    append_parts(parts, progress_chapter(in, plan, told.strategy.now));
+    append_parts(parts, participants_chapter(in, told));
+    append_parts(parts, analysis_chapter(in, told));
+    append_parts(parts, results_chapter(in, told, plan, kind));
+    append_parts(parts, project_chapters(in, told, plan));
+    if (in.language() != told.strategy.language) mark_untranslated(in, told.strategy.plan, parts);
+    for (const auto make : {&support_requested, &all_open_issues})
+        if (strategy_part part = make(in, plan); !part.points.empty()) parts.push_back(std::move(part));
+    parts.push_back(signatures_part(in, all.signatures));
+    if (!plan.objectives.empty()) parts.back().paragraphs.emplace_back(in(words::document_approval));
+    append_parts(parts, strategy_annexes(in, told, kind, all.proof));
+    parts[summary_end].begins_page = plan.has_chosen;  // that summary can be handed on alone
+    for (strategy_part& part : parts) std::erase(part.notes, "");
+    all.parts = std::move(parts);
+    return all;
+}
+
+}  // namespace sawt::exporting

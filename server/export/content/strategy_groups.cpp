@@ -1,0 +1,131 @@
+// The strategy's section on where the stakeholder groups agree and differ.
+#include "server/export/html.hpp"
+#include "server/export/content/objective_text.hpp"
+#include "server/export/content/sheet_text.hpp"
+#include "server/export/content/strategy_parts.hpp"
+#include "server/export/words.hpp"
+
+#include <algorithm>
+#include <iterator>
+
+namespace sawt::exporting {
+
+namespace {
+
+constexpr std::size_t groups_in_table = 4, differences_max = 3, named_groups_max = 2;
+constexpr double gap_min = 0.2;  // of the highest figure of any group; a smaller gap is no difference worth a sentence
+
+bool counts_points(const decision& of) { return traits_of(of.plan.method)->unit == "points"; }
+
+// The groups whose figure for an option is that of `like`: "Tanneries (40% of the points)".
+std::string groups_like(const voice& in, const minutes& told, const decision& of, std::span<const group_cut> groups,
+    std::size_t option, const group_figure& like) {
+    std::vector<std::string> names;
+    for (const group_cut& cut : groups)
+        if (cut.figures[option].fill == like.fill)
+            names.push_back(in(words::difference_group, quoted_name(in, group_name(in, told.plan, cut.id))));
+    std::string text = names.size() > named_groups_max ? in(words::difference_groups, rational(names.size()))
+                                                       : joined(names, in(words::and_));
+    if (const auto* share = std::get_if<sheet_share>(&like.value))
+        text.append(" (").append(share_text(in, counts_points(of), to_percent(share->of_one))).append(")");
+    return text;
+}
+
+// The options with the widest gaps between the group that supports them most and the one that supports them least.
+std::vector<std::string> main_differences(
+    const voice& in, const minutes& told, const decision& of, std::span<const group_cut> groups) {
+    struct difference {
+        std::size_t option;
+        const group_figure *least, *most;
+        double gap() const { return most->fill - least->fill; }
+    };
+    std::vector<difference> all;
+    double highest = 0;
+    for (std::size_t option = 0; option < of.plan.option_ids.size(); ++option) {
+        const auto has_figure = [&](const group_cut& cut) {
+            return !cell_text(in, of, cut.figures[option].value).empty();
+        };
+        if (of.is_void(of.plan.option_ids[option]) || !std::ranges::all_of(groups, has_figure)) continue;
+        const auto [least, most] =
+            std::ranges::minmax_element(groups, {}, [&](const group_cut& cut) { return cut.figures[option].fill; });
+        all.push_back({option, &least->figures[option], &most->figures[option]});
+        highest = std::max(highest, all.back().most->fill);
+    }
+    std::ranges::stable_sort(all, std::greater{}, &difference::gap);
+    std::vector<std::string> sentences;
+    for (const difference& one : all) {
+        if (sentences.size() == differences_max || one.gap() <= gap_min * highest) break;
+        const std::string most = in(words::difference_most, quoted_name(in, in.text(of.plan.options[one.option].text)),
+            groups_like(in, told, of, groups, one.option, *one.most));
+        sentences.push_back(
+            in(words::difference_least, most, groups_like(in, told, of, groups, one.option, *one.least)));
+    }
+    return sentences;
+}
+
+strategy_table group_figures_table(
+    const voice& in, const minutes& told, const decision& of, std::span<const group_cut> groups) {
+    const int width = 16;
+    strategy_table table{
+        {std::string(in(words::option))}, {100 - width * static_cast<int>(groups.size())}, {}, table_layout::figures};
+    std::vector<std::size_t> options;
+    for (const chart_row& row : of.chart.rows)
+        if (const std::size_t number = number_of(of, row.id); number > 0) {
+            options.push_back(number - 1);
+            table.rows.push_back({{(of.adopts(row.id) ? "★ " : "") + isolated(label_of(in, of, row.id)), "", false,
+                of.is_void(row.id)}});
+        }
+    double most = 0;
+    for (const group_cut& cut : of.groups)
+        for (const group_figure& figure : cut.figures) most = std::max(most, figure.fill);
+    for (const group_cut& cut : groups) {
+        table.heads.push_back(group_name(in, told.plan, cut.id));
+        table.widths.push_back(width);
+        std::vector<sheet_cell> cells;
+        cells.reserve(cut.figures.size());
+        for (const group_figure& figure : cut.figures) cells.push_back(figure.value);
+        const auto texts = column_texts(in, of, cells);
+        for (std::size_t row = 0; row < options.size(); ++row)
+            table.rows[row].push_back({.text = texts[options[row]],
+                .beneath = "",
+                .tint = most > 0 ? cut.figures[options[row]].fill / most : 0});
+    }
+    return table;
+}
+
+}  // namespace
+
+std::string merged_groups_text(const voice& in, const minutes& told, const std::vector<group_cut>& groups) {
+    std::vector<std::string> names;
+    for (const group_cut& cut : groups)
+        for (const std::string& id : cut.merged) names.push_back(isolated(group_name(in, told.plan, id)));
+    return names.empty() ? "" : in(words::small_together, joined(names, in(words::and_)));
+}
+
+std::vector<strategy_part> group_sections(const voice& in, const minutes& told, const decision& of) {
+    std::vector<group_cut> groups;
+    std::ranges::copy_if(of.groups, std::back_inserter(groups),
+        [](const group_cut& cut) { return cut.ballots > 0 && !cut.figures.empty(); });
+    if (groups.size() < 2 || of.sheet.tables.empty()) return {};
+    std::vector<strategy_part> parts{{std::string(in(words::document_groups)), {}, {}, {}}};
+    parts.front().level = 2;
+    parts.front().points = main_differences(in, told, of, groups);
+    // What other weights would do is worked out from the ballots alone, which misleads once a tie was settled.
+    const bool is_settled_tie = !of.decided.runoffs.empty() || of.decided.tie_break;
+    for (const local_text* text : {&of.why.common, &of.why.equal, &of.why.robust})
+        if (!text->empty() && (text == &of.why.common || !is_settled_tie))
+            parts.front().paragraphs.push_back(in.text(*text));
+    for (std::span<const group_cut> left(groups); !left.empty();) {
+        const std::size_t tables = (left.size() + groups_in_table - 1) / groups_in_table,
+                          count = (left.size() + tables - 1) / tables;
+        parts.push_back({"", {}, group_figures_table(in, told, of, left.first(count)), {}});
+        left = left.subspan(count);
+    }
+    parts.back().notes = {merged_groups_text(in, told, of.groups)};
+    if (group_figures_are_places(of.plan)) parts.back().notes.emplace_back(in(words::figures_are_places));
+    if (traits_of(of.plan.method)->has_shares)
+        parts.back().notes.emplace_back(in(counts_points(of) ? words::figures_are_points : words::figures_are_votes));
+    return parts;
+}
+
+}  // namespace sawt::exporting

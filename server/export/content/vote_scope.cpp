@@ -1,0 +1,66 @@
+#include "server/export/content/vote_scope.hpp"
+
+#include "server/export/content/result_chart.hpp"
+
+#include <algorithm>
+#include <array>
+
+namespace sawt::exporting::content {
+
+namespace {
+
+using enum coverage;
+
+// By role, then by document.
+constexpr std::array<std::array<coverage, 4>, 10> coverage_by_role{{
+    // minutes, strategy, combined, strategy slides
+    {section, listed, listed, section},    // poll
+    {section, omitted, omitted, omitted},  // aside
+    {section, listed, listed, omitted},    // swot: the situation analysis has its ideas
+    {section, listed, listed, section},    // volunteers: the projects name them
+    {section, omitted, section, section},  // motion
+    {section, section, section, section},  // decision
+    {section, omitted, section, section},  // election
+    {section, section, section, section},  // priorities
+    {section, listed, listed, section},    // projects: the plan shows what it selected
+    {section, section, section, section},  // funding
+}};
+
+// The plan does not show what a vote on projects selected if a budget has overruled it, or if it has no projects.
+bool is_selection_missing_from_plan(const minutes& told) {
+    const auto has_planned = [](const plan_objective& one) {
+        return std::ranges::any_of(one.projects, &plan_project::is_planned);
+    };
+    return !told.strategy.plan.budgets.empty() || std::ranges::none_of(told.strategy.plan.objectives, has_planned);
+}
+
+}  // namespace
+
+document_kind default_document(const minutes& told) {
+    return told.strategy.plan.objectives.empty() ? document_kind::minutes : document_kind::combined;
+}
+
+coverage coverage_of(const minutes& told, const decision& vote, document_kind document) {
+    if (is_by_tables(vote.plan)) return omitted;
+    const coverage wanted =
+        coverage_by_role.at(static_cast<std::size_t>(vote.role)).at(static_cast<std::size_t>(document));
+    if (vote.plan.runoff_of) return std::min(wanted, listed);  // it is described with the vote whose tie it settled
+    if (vote.role == item_role::projects && decides(vote.plan) && is_selection_missing_from_plan(told)) return section;
+    return wanted;
+}
+
+// The slides of a meeting without a strategy follow the day vote by vote.
+bool has_slide(const minutes& told, const decision& vote) {
+    if (!has_final_result(vote)) return false;
+    if (default_document(told) == document_kind::minutes) return vote.role != item_role::swot;
+    return coverage_of(told, vote, document_kind::strategy_slides) == section;
+}
+
+bool is_in_summary(const minutes& told, const decision& vote) {
+    if (vote.plan.runoff_of) return false;
+    return decides(vote.plan) || std::ranges::none_of(told.decisions, [](const decision& one) {
+        return decides(one.plan) && one.status == item_status::closed;
+    });
+}
+
+}  // namespace sawt::exporting::content

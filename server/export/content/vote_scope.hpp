@@ -1,0 +1,34 @@
+// Which votes each document includes. One table by role decides it. Pure.
+#pragma once
+
+#include "server/export/content/minutes.hpp"
+
+#include <cstdint>
+
+namespace sawt::exporting::content {
+
+enum class document_kind : std::uint8_t {
+    minutes,
+    strategy,
+    combined,  // the strategy with the meeting's motions and elections
+    strategy_slides
+};
+
+enum class coverage : std::uint8_t {
+    omitted,
+    listed,  // a row in the table of votes
+    section  // and its chart
+};
+
+// What the format `plan` gives: the combined document once there are objectives, else the minutes.
+document_kind default_document(const minutes& told);
+
+coverage coverage_of(const minutes& told, const decision& vote, document_kind document);
+
+bool has_slide(const minutes& told, const decision& vote);
+
+// Whether a summary lists the vote. It leaves out runoffs, which belong to the vote whose tie they settle, and the
+// polls of a meeting that has held a vote to decide something.
+bool is_in_summary(const minutes& told, const decision& vote);
+
+}  // namespace sawt::exporting::content

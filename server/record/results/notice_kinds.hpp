@@ -1,0 +1,47 @@
+// The table of notices: each kind's name, message, audience and prominence. docs/voting-methods.md lists them.
+#pragma once
+
+#include <sawt/notice.hpp>
+
+#include <string_view>
+
+namespace sawt::notice_kinds {
+
+struct kind {
+    std::string_view name;
+    std::string_view message;  // in the catalogues' section `notices` for the room, else in `notice_details`
+    notice_audience audience;
+    notice_prominence prominence;
+};
+
+using enum notice_audience;
+using enum notice_prominence;
+
+// clang-format off
+inline constexpr kind
+    annulled_round      {"annulled-round",      "notice_annulled_round",      room,      beside},
+    annulled_option     {"annulled-option",     "notice_annulled_option",     room,      beside},
+    unofficial          {"unofficial",          "notice_unofficial",          room,      beside},
+    weighted_open       {"weighted",            "notice_weighted_open",       room,      beside},
+    weighted            {"weighted",            "notice_weighted",            room,      beside},
+    raised_hands        {"raised-hands",        "notice_raised_hands",        room,      beside},
+    too_many_ballots    {"too-many-ballots",    "notice_too_many_ballots",    room,      beside},
+    reworded            {"reworded",            "notice_reworded",            room,      beside},
+    retranslated        {"retranslated",        "notice_retranslated",        staff,     beside},
+    more_than_cards     {"more-than-cards",     "notice_more_than_cards",     staff,     beside},
+    cards_changed       {"cards-changed",       "notice_cards_changed",       staff,     beside},
+    reopening_decided   {"reopening-decided",   "notice_reopening_decided",   staff,     beside},
+    reopened            {"reopened",            "notice_reopened",            staff,     details},
+    earlier_wording     {"earlier-wording",     "notice_earlier_wording",     staff,     details},
+    earlier_translation {"earlier-translation", "notice_earlier_translation", staff,     details},
+    spelling            {"spelling",            "notice_spelling",            staff,     details},
+    motion_people       {"motion-people",       "notice_motion_people",       documents, beside},
+    other_result        {"other-result",        "notice_other_result",        documents, beside},
+    tie_by_order        {"tie-by-order",        "notice_tie_by_order",        documents, beside},
+    budget_decides      {"budget-decides",      "notice_budget_decides",      documents, beside},
+    option_people       {"option-people",       "notice_option_people",       documents, details},
+    repeated            {"repeated",            "notice_repeated",            documents, details},
+    translated          {"translated",          "notice_translated",          documents, details};
+// clang-format on
+
+}  // namespace sawt::notice_kinds

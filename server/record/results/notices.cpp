@@ -1,0 +1,255 @@
+#include <sawt/notice.hpp>
+
+#include "server/record/results/notice_kinds.hpp"
+#include "server/record/results/plan_projects.hpp"
+#include "server/record/state/spelling.hpp"
+
+#include <sawt/content.hpp>
+#include <sawt/participation.hpp>
+#include <sawt/role.hpp>
+
+#include <nlohmann/json.hpp>
+
+#include <algorithm>
+#include <set>
+
+namespace sawt {
+
+namespace {
+
+namespace kinds = notice_kinds;
+
+struct replaced_wording {
+    std::string before, after;
+    bool is_translation;
+};
+
+// A translation that was only added replaces no wording.
+std::vector<replaced_wording> replaced_wordings(const amendment& edit, const std::string& first_language) {
+    std::vector<replaced_wording> all;
+    const bool has_original = std::any_of(edit.before.by_language.begin(), edit.before.by_language.end(),
+        [&](const auto& one) { return one.first == first_language; });
+    const auto& now = edit.after.by_language;
+    for (const auto& [language, text] : edit.before.by_language) {
+        const auto is_kept = [&old = text](const auto& one) { return one.second == old; };
+        const auto is_successor = [&code = language](
+                                      const auto& one) { return one.first == code || one.first.empty(); };
+        if (std::any_of(now.begin(), now.end(), is_kept)) continue;
+        if (!language.empty() && std::none_of(now.begin(), now.end(), is_successor)) continue;
+        const auto corrected = std::find_if(now.begin(), now.end(),
+            [&old = text](const auto& one) { return differs_only_in_spelling(old, one.second); });
+        const bool follows_spelling = language.empty() && corrected != now.end();
+        all.push_back({text, follows_spelling ? corrected->second : std::string(edit.after.in(language)),
+            has_original && language != first_language});
+    }
+    return all;
+}
+
+bool changes_translation(const amendment& edit, std::string_view first_language) {
+    const auto& old = edit.before.by_language;
+    return edit.after.by_language.size() > 1 &&
+        std::any_of(edit.after.by_language.begin(), edit.after.by_language.end(), [&](const auto& one) {
+            return one.first != first_language &&
+                std::none_of(old.begin(), old.end(), [&](const auto& before) { return before.second == one.second; });
+        });
+}
+
+// People by option, together with weighted totals, must not tell more about small groups than their merged result does.
+bool may_count_people(const item& vote, const round_result& counted, std::uint64_t group_limit) {
+    const auto weight_of = [&](const std::string& group) {
+        const auto found = vote.weighting.weights.find(group);
+        return found == vote.weighting.weights.end() ? rational(1) : found->second;
+    };
+    const bool has_shares = vote.weighting.how == group_weighting::mode::share;
+    return !counted.groups.empty() &&
+        std::all_of(counted.groups.begin(), counted.groups.end(), [&](const group_outcome& part) {
+            const auto weighs_alike = [&](const std::string& id) {
+                return !has_shares && weight_of(id) == weight_of(part.groups.front());
+            };
+            return part.cast.ballots == 0 ||
+                (part.cast.ballots >= group_limit &&
+                    (part.groups.size() == 1 || std::all_of(part.groups.begin(), part.groups.end(), weighs_alike)));
+        });
+}
+
+class notice_list {
+public:
+    notice_list(const workshop& state, const item_state& it, const vote_round& round, notice_audience reader)
+        : state_(state), it_(it), vote_(it.plan), round_(round), reader_(reader) {}
+
+    std::vector<notice> make() && {
+        add_annulments();
+        if (round_.status == item_status::waiting) return std::move(list_);
+        if (is_weighted() && !is_closed()) add(kinds::weighted_open);
+        const vote_round* official = it_.standing();
+        if (is_closed() && official != nullptr && official != &round_)
+            add(kinds::unofficial, {{"n", std::uint64_t{official->number}}});
+        if (!round_.has_ballots()) return std::move(list_);
+        if (is_closed()) add_turnout();
+        add_wordings();
+        if (round_.was_reopened)
+            add(is_closed() && round_.has_other_winners ? kinds::reopening_decided : kinds::reopened);
+        if (reader_ == notice_audience::documents && official == &round_) add_from_count(count_of(round_));
+        std::stable_partition(
+            list_.begin(), list_.end(), [](const notice& one) { return one.prominence == notice_prominence::beside; });
+        return std::move(list_);
+    }
+
+private:
+    void add(const kinds::kind& kind, decltype(notice::arguments) arguments = {}, std::string option = {}) {
+        if (kind.audience <= reader_)
+            list_.push_back({kind.name, kind.prominence, kind.message, std::move(arguments), std::move(option)});
+    }
+
+    bool is_closed() const { return round_.status == item_status::closed; }
+
+    // Working groups have no weights, and weights of 1 change nothing.
+    bool is_weighted() const {
+        const auto& weights = vote_.weighting.weights;
+        return !is_by_tables(vote_) &&
+            (vote_.weighting.how == group_weighting::mode::share ||
+                std::any_of(weights.begin(), weights.end(), [](const auto& one) { return one.second != 1; }));
+    }
+
+    held_vote count_of(const vote_round& round) const {
+        held_vote result{&it_, &round, shown_content(vote_, round, state_.count(it_, round)), {}};
+        result.decided = verdict_on(vote_, round, result.counted);
+        return result;
+    }
+
+    const local_text& name_of(const std::string& id) const {
+        const auto found = std::find(vote_.option_ids.begin(), vote_.option_ids.end(), id);
+        return vote_.options.at(static_cast<std::size_t>(found - vote_.option_ids.begin())).text;
+    }
+
+    void add_annulments() {
+        if (!round_.annulled.empty()) add(kinds::annulled_round, {{"why", round_.annulled}});
+        for (const option& one : vote_.options)
+            if (const auto why = round_.annulled_options.find(one.id); why != round_.annulled_options.end())
+                add(kinds::annulled_option, {{"a", one.text}, {"b", why->second}}, one.id);
+    }
+
+    void add_turnout() {
+        const round_turnout cast = turnout_of(state_, it_, round_);
+        if (is_weighted()) add(kinds::weighted, {{"n", cast.ballots}});
+        if (cast.by_channel.hands > 0) add(kinds::raised_hands, {{"n", cast.by_channel.hands}});
+        if (cast.basis == turnout_basis::eligible && cast.ballots > cast.voters)
+            add(kinds::too_many_ballots, {{"a", cast.ballots}, {"b", cast.voters}});
+        if (state_.has_cards() && cast.by_channel.hands > 0 && cast.ballots > round_.cards_present)
+            add(kinds::more_than_cards, {{"a", cast.ballots}, {"b", round_.cards_present}});
+        if (round_.had_cards_changed && vote_.entitled.quorum && cast.basis == turnout_basis::cards)
+            add(kinds::cards_changed);
+    }
+
+    // The room is not sent earlier wordings, which may have been changed because they gave offence.
+    void add_wordings() {
+        bool is_reworded = false, is_retranslated = false;
+        std::set<std::string> translated;
+        for (const amendment& edit : it_.amended) {
+            if (edit.round < round_.number) continue;
+            for (auto& [before, after, is_translation] : replaced_wordings(edit, state_.plan().languages.front())) {
+                const bool is_spelling = differs_only_in_spelling(before, after);
+                const bool is_correction = !edit.changes_meaning && (is_spelling || is_translation);
+                const kinds::kind& correction = is_spelling ? kinds::spelling : kinds::earlier_translation;
+                is_reworded = is_reworded || !is_correction;
+                is_retranslated = is_retranslated || (is_correction && !is_spelling);
+                add(is_correction ? correction : kinds::earlier_wording,
+                    {{"n", edit.round == round_.number ? edit.ballots : round_.ballots_kept()},
+                        {"a", quotation{std::move(before)}}, {"b", quotation{std::move(after)}}},
+                    edit.option);
+            }
+            if (changes_translation(edit, state_.plan().languages.front())) translated.insert(edit.option);
+        }
+        if (is_reworded || is_retranslated) add(is_reworded ? kinds::reworded : kinds::retranslated);
+        if (!translated.empty()) add(kinds::translated, {{"n", std::uint64_t{translated.size()}}});
+    }
+
+    void add_from_count(const held_vote& result) {
+        if (vote_.options.empty() || is_by_tables(vote_)) return;
+        if (is_weighted() && may_count_people(vote_, result.counted, state_.plan().rules.group_limit))
+            add_people(result);
+        if (!decides(vote_)) return;
+        add_other_rounds(result.decided);
+        for (const verdict::parted& tie : result.decided.ties) {
+            const auto winner = std::find_if(
+                tie.with.begin(), tie.with.end(), [&](const std::string& id) { return result.decided.adopts(id); });
+            if (tie.by == parted_tie::rule::order && winner != tie.with.end())
+                add(kinds::tie_by_order, {{"a", name_of(*winner)}, {"b", name_of(tie.option)}}, tie.option);
+        }
+        if (role_of(state_, it_) == item_role::projects && is_overruled(result.decided)) add(kinds::budget_decides);
+    }
+
+    void add_people(const held_vote& result) {
+        option_counts people;
+        for (std::uint32_t i = 0; i < vote_.options.size(); ++i)
+            people.emplace_back(vote_.options[i].text, supporters(result, i));
+        if (std::all_of(people.begin(), people.end(), [](const auto& one) { return one.second == 0; })) return;
+        if (vote_.in_favour.empty()) return add(kinds::option_people, {{"list", std::move(people)}});
+        const std::size_t in_favour = vote_.option_ids.front() == vote_.in_favour ? 0 : 1;
+        add(kinds::motion_people, {{"a", people[in_favour].second}, {"b", people[1 - in_favour].second}});
+    }
+
+    void add_other_rounds(const verdict& decided) {
+        bool is_repeated = false, differs = false;
+        for (const vote_round& other : it_.rounds) {
+            if (&other == &round_ || !other.has_ballots() || other.status != item_status::closed) continue;
+            is_repeated = true;
+            const auto adopted = count_of(other).decided.options;
+            differs = differs ||
+                !std::is_permutation(adopted.begin(), adopted.end(), decided.options.begin(), decided.options.end());
+        }
+        if (is_repeated) add(differs ? kinds::other_result : kinds::repeated, {{"n", std::uint64_t{round_.number}}});
+    }
+
+    // Whether a project that it selected was on the ballot of a budget too.
+    bool is_overruled(const verdict& decided) const {
+        const auto is_in_budget = [&](const std::string& item, const std::string& id) {
+            return std::any_of(state_.items().begin(), state_.items().end(), [&](const auto& other) {
+                return other->standing() != nullptr && role_of(state_, *other) == item_role::funding &&
+                    std::any_of(other->plan.options.begin(), other->plan.options.end(),
+                        [&](const option& one) { return grew_from(state_, one, item, id); });
+            });
+        };
+        for (const option& one : vote_.options)
+            for (const option_source& from : one.from)
+                for (const std::string& project : from.options)
+                    if (decided.adopts(one.id) && is_in_budget(from.item, project)) return true;
+        return false;
+    }
+
+    const workshop& state_;
+    const item_state& it_;
+    const item& vote_;
+    const vote_round& round_;
+    notice_audience reader_;
+    std::vector<notice> list_;
+};
+
+struct argument_json {
+    nlohmann::json operator()(std::uint64_t number) const { return number; }
+    nlohmann::json operator()(const local_text& text) const { return {{"text", to_json(text)}}; }
+    nlohmann::json operator()(const quotation& quoted) const { return {{"text", quoted.text}}; }
+    nlohmann::json operator()(const option_counts& counts) const {
+        nlohmann::json all = nlohmann::json::array();
+        for (const auto& [name, count] : counts) all.push_back({{"text", to_json(name)}, {"n", count}});
+        return all;
+    }
+};
+
+}  // namespace
+
+std::vector<notice> notices_of(
+    const workshop& state, const item_state& vote, const vote_round& round, notice_audience reader) {
+    return notice_list(state, vote, round, reader).make();
+}
+
+nlohmann::json to_json(const notice& what) {
+    nlohmann::json message{{"say", what.message}};
+    for (const auto& [name, value] : what.arguments) message[std::string(name)] = std::visit(argument_json{}, value);
+    nlohmann::json object{{"kind", what.kind}, {"message", std::move(message)}};
+    if (what.prominence == notice_prominence::details) object["details"] = true;
+    if (!what.option.empty()) object["option"] = what.option;
+    return object;
+}
+
+}  // namespace sawt

@@ -1,0 +1,46 @@
+// The number of people present, which the documents give in place of the number of devices.
+
+import { useState } from 'preact/hooks';
+
+import { westernDigits } from '../../shared/numbers.js';
+import { Button } from '../components/button.jsx';
+import { useDesk } from '../components/context.js';
+import { TextField } from '../components/fields.jsx';
+
+const HEAD_COUNT_MAX = 1_000_000;
+
+export function HeadCount() {
+  const { t, state, perform } = useDesk(),
+    saved = state.workshop?.head_count;
+  const [typed, setTyped] = useState(/** @type {string | null} */ (null));
+  const digits = westernDigits(typed ?? '').trim(),
+    is_valid = /^\d*$/.test(digits) && Number(digits) <= HEAD_COUNT_MAX,
+    is_changed = typed !== null && !(is_valid && Number(digits) === (saved ?? 0)),
+    counted = t(state.workshop?.admission === 'cards' ? 'head_count_cards' : 'head_count_devices', {
+      count: state.room.people ?? state.room.voters,
+    });
+
+  /** Also when the field loses the focus, so that a download that follows has the number. @param {Event} [event] */
+  async function save(event) {
+    event?.preventDefault();
+    if (!is_changed || !is_valid) return;
+    if (await perform({ do: 'agenda', what: { head_count: Number(digits) } }))
+      setTyped((now) => (now === typed ? null : now));
+  }
+
+  return (
+    <form class="head-count" onSubmit={save} onFocusOut={save}>
+      <TextField
+        name="head-count"
+        label={t('head_count')}
+        hint={is_valid ? counted : t('head_count_wrong')}
+        aria-invalid={!is_valid}
+        inputmode="numeric"
+        disabled={state.workshop?.archived}
+        value={typed ?? String(saved ?? '')}
+        onChange={setTyped}
+      />
+      {is_changed && <Button act="save-head-count" label={t('save')} off={!is_valid} run={() => save()} />}
+    </form>
+  );
+}

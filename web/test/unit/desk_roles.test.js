@@ -1,0 +1,57 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { purposeAfterChange } from '../../desk/editor/purpose.js';
+import { fittingRole, followUpRole } from '../../desk/editor/role.js';
+import { withoutReplacedPrompts } from '../../desk/prepare/swot_prompts.js';
+import { voteThatSelected } from '../../desk/projects/selection.js';
+
+test('a chosen role stays while it fits, and the usual one follows the method', () => {
+  const roleAfter = (role, from, to) => purposeAfterChange({ decides: true, role }, from, to, false).role;
+  assert.equal(roleAfter('election', 'approval', 'stv'), 'election');
+  assert.equal(roleAfter('decision', 'approval', 'dots'), 'priorities');
+  assert.equal(fittingRole('approval', 'selection', 'funding'), 'decision');
+  assert.equal(fittingRole('approval', 'poll', 'election'), 'poll');
+  const categories = ['strengths', 'weaknesses', 'opportunities', 'threats'].map((id) => ({ id }));
+  assert.equal(fittingRole('words', 'poll', 'poll', categories), 'swot');
+  assert.equal(fittingRole('words', 'poll', 'swot', categories.slice(1)), 'poll');
+});
+
+test('a vote on the outcome of another gets its role from that one', () => {
+  const ideas = { role: 'poll', form: { ballot: 'texts' } },
+    groups = { form: { ballot: 'sheets' } };
+  assert.equal(followUpRole(ideas, 'approval', 'selection'), 'priorities');
+  assert.equal(followUpRole(groups, 'approval', 'selection'), 'projects');
+  assert.equal(followUpRole({ assumed_role: 'projects' }, 'pb_mes', 'selection'), 'funding');
+  assert.equal(followUpRole({ role: 'election' }, 'plurality', 'selection'), 'election');
+  assert.equal(followUpRole({ role: 'priorities' }, 'sheets', 'poll'), undefined);
+});
+
+test('typing over a prompt makes it a finding, and translating it does not', () => {
+  const board = (text) => ({ threats: [{ id: 't', text, prompt: true }] }),
+    isPromptAs = (text) => withoutReplacedPrompts(board({ en: 'What harms us?' }), board(text)).lines.threats[0].prompt;
+  assert.equal(isPromptAs({ en: 'What harms us?', ar: 'ما الذي يضرنا؟' }), true);
+  assert.equal(isPromptAs({ en: 'Will the grant end?' }), undefined);
+});
+
+test('a project counts as selected if a vote on projects adopted it, also through another vote', () => {
+  const option = (id, item, source) => ({ id, from: [{ item, round: 1, options: [source] }] }),
+    items = {
+      first: {
+        id: 'first',
+        role: 'poll',
+        stands: 1,
+        options: [option('a', 'groups', '1-1'), option('b', 'groups', '1-2')],
+      },
+      budget: {
+        id: 'budget',
+        role: 'funding',
+        stands: 1,
+        options: [option('x', 'first', 'a'), option('y', 'first', 'b')],
+      },
+    },
+    adopting = (...options) => ({ result: { decision: { options } } }),
+    state = { items, order: Object.keys(items), tallies: { 'first/1': adopting('a', 'b'), 'budget/1': adopting('x') } };
+  const selector = (project) => voteThatSelected(state, { item: 'groups', round: 1, project })?.id;
+  assert.deepEqual(['1-1', '1-2'].map(selector), ['budget', undefined]);
+});
