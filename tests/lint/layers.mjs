@@ -1,5 +1,5 @@
-// Checks the C++ sources: no include points to a higher layer, only server/platform includes system headers, and code
-// that writes messages and pages reads a workshop only through the disclosure policy.
+// Checks the sources: no include points to a higher layer, only server/platform includes system headers, code that
+// writes messages and pages reads a workshop only through the disclosure policy, and no output works out a fact itself.
 // Prints each finding and exits with 1 if there is any. Usage: node tests/lint/layers.mjs [ROOT]
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
@@ -32,7 +32,9 @@ const LAYERS = [
   ['server/disclosure'],
   ['server/core'],
   ['server/wasm', 'server/wasm/stand_ins', 'server/wasm/stand_ins/openssl'],
-  ['server/export', 'server/export/html'],
+  ['server/export'],
+  ['server/export/content'],
+  ['server/export/html', 'server/export/plain_text'],
   ['server/export/docx', 'server/export/ooxml', 'server/export/pptx'],
   ['server/formats'],
   ['server/auth'],
@@ -97,6 +99,35 @@ const HANDLERS_WITH_STATE = /^server\/api\/api_(cards|lifecycle|roster)\.cpp$/;
 const STATE_ACCESS = /(\.|->)\s*state\s*\(/;
 
 /**
+ * What an output may not read, because one function has worked it out. `in` are the outputs, and `except` the files that copy the
+ * result of that function or must keep an older layout.
+ */
+const OWN_FACTS = [
+  {
+    in: /^server\/(export\/|cli\/verified\.)/,
+    except: /^server\/export\/content\/(minutes|result_history|log_table)\.cpp$/,
+    code: /\b(was_reopened|has_other_winners|earlier_winners|had_cards_changed|amended|wordings_edited_since|annulled_options|round(\.|->)annulled|hands_raised|weighting|entitled\.)/,
+    problem: 'reads a raw history field; print the round’s notices',
+  },
+  {
+    in: /^web\/(phone|stage|records|check|desk\/results)\//,
+    code: /\??\.(reopened|edited)\b/,
+    problem: 'reads a raw history field; print the round’s notices',
+  },
+  {
+    in: /^server\/(export\/|cli\/verified\.)/,
+    except: /\/log_table\.cpp$/, // its rows are joins, not people
+    code: /(\.|->)(voters|voters_of|could_vote)\(/,
+    problem: 'counts people itself; use attendance_of or turnout_of',
+  },
+  {
+    in: /^server\/export\/(html|plain_text|docx|pptx|xlsx|ooxml)\//,
+    code: /\b(item_role|role_of|purpose_of|coverage_of|has_chosen)\b/,
+    problem: 'decides what a document contains; do that in server/export/content',
+  },
+];
+
+/**
  * @param {string} file
  * @returns {number} its index in LAYERS, or -1
  */
@@ -108,13 +139,14 @@ function layerOf(file) {
 /**
  * @param {string} root
  * @param {string} folder
- * @returns {string[]} the C++ files in it and below, relative to the root
+ * @returns {string[]} the source files in it and below, relative to the root
  */
-function sourcesIn(root, folder) {
+function sourcesIn(root, folder, ending = /\.(cpp|hpp|h|inc)$/) {
+  if (!existsSync(join(root, folder))) return [];
   return readdirSync(join(root, folder), { withFileTypes: true }).flatMap((entry) => {
     const path = `${folder}/${entry.name}`;
-    if (entry.isDirectory()) return sourcesIn(root, path);
-    return /\.(cpp|hpp|h|inc)$/.test(path) ? [path] : [];
+    if (entry.isDirectory()) return sourcesIn(root, path, ending);
+    return ending.test(path) ? [path] : [];
   });
 }
 
@@ -176,5 +208,14 @@ for (const file of [...sourcesIn(root, 'include'), ...sourcesIn(root, 'server')]
     if (problem) findings.push(`${file}:${index + 1}: ${name} ${problem}`);
   }
 }
+const pages = ['phone', 'stage', 'records', 'check', 'desk'].flatMap((page) =>
+  sourcesIn(root, `web/${page}`, /\.jsx?$/),
+);
+for (const file of [...sourcesIn(root, 'server'), ...pages])
+  for (const rule of OWN_FACTS.filter((one) => one.in.test(file) && !one.except?.test(file)))
+    for (const [index, code] of codeOf(readFileSync(join(root, file), 'utf8'))
+      .split('\n')
+      .entries())
+      if (rule.code.test(code)) findings.push(`${file}:${index + 1}: ${rule.problem}`);
 for (const finding of findings) console.error(finding);
 process.exitCode = findings.length > 0 ? 1 : 0;

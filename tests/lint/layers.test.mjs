@@ -10,6 +10,7 @@ const HEADERS = [
   'include/sawt/counting.hpp',
   'include/sawt/verdict.hpp',
   'server/core/frames.hpp',
+  'server/export/html/report.hpp',
   'server/hall/hall.hpp',
   'server/platform/file.hpp',
   'server/record/explain/telling.hpp',
@@ -101,4 +102,19 @@ test('views, comments and texts pass, and so does code that needs the state', ()
 test('only the listed route handlers may ask a room for its state', () => {
   assertFails(checkSource('server/api/api_new.cpp', 'done(text_of(room.state()));'), /disclosure policy/);
   assert.deepEqual(checkSource('server/api/api_cards.cpp', 'room.state().cards();'), PASSES);
+});
+
+test('an output may not read raw history fields, count people or choose votes by role', () => {
+  for (const [file, line] of [
+    ['server/export/docx/a.cpp', 'if (round.was_reopened) warn();'],
+    ['server/export/content/a.cpp', 'for (const amendment& one : it.amended) warn();'],
+    ['server/cli/verified.cpp', 'to << round.annulled.in(language);'],
+    ['web/stage/a.js', 'const is_edited = round?.edited;'],
+  ])
+    assertFails(checkSource(file, line), /raw history field/);
+  assertFails(checkSource('server/export/content/a.cpp', 'print(state.voters());'), /counts people itself/);
+  assertFails(checkSource('server/export/pptx/a.cpp', 'if (of.role == item_role::aside) return;'), /decides what/);
+  assertFails(check('server/export/content/a.cpp', '"server/export/html/report.hpp"'), /higher layer/);
+  assert.deepEqual(checkSource('server/export/docx/a.cpp', 'for (const notice& one : of.notices) print(one);'), PASSES);
+  assert.deepEqual(checkSource('server/export/content/minutes.cpp', 'use(round.annulled_options);'), PASSES);
 });
