@@ -40,7 +40,7 @@ inEachEngine('the results page', (place) => {
       assert.match(text, /If the bank agrees/u);
       assert.match(text, /“Borrow 15,000” became “Borrow 50,000”/u);
     }
-    assert.match(first, /Not the official result[^]*closed and then reopened/u);
+    assert.match(first, /not the official result; round 2 is[^]*reopened, and the outcome changed/u);
     assert.match(second, /Official round/u);
     assert.doesNotMatch(second, /reopened|more ballots/u);
   });

@@ -21,10 +21,11 @@ export const wordOf = async (day, lang = 'en') =>
 /** @param {StrategyDay} day */
 export const slideTextsOf = async (day) => slidesOf(unzipped(await day.file('slides.pptx?lang=en')));
 
-/** The front page of the report, and its events without their times. @param {StrategyDay} day @param {string} [lang] */
+/** The front page of the report, and the events under all votes. @param {StrategyDay} day @param {string} [lang] */
 export async function frontOf(day, lang = 'en') {
-  const [html] = String(await day.file(`report.html?lang=${lang}`)).split('</header>');
-  const events = [...html.matchAll(/<li data-event="([^"]+)">.*?<br>(.*?)<\/li>/gu)].map(([, kind, text]) => ({
+  const report = String(await day.file(`report.html?lang=${lang}`)),
+    [html] = report.split('</header>');
+  const events = [...report.matchAll(/<li data-event="([^"]+)">.*?<\/small> (.*?)<\/li>/gu)].map(([, kind, text]) => ({
     kind,
     text: textOf(text),
   }));

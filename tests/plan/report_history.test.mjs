@@ -46,7 +46,7 @@ test('a reopening, a runoff and new working groups are told in order, and transl
   const report = String(await day.file('report.html?lang=en')),
     [sheet] = report.split('data-item="priorities"')[1].split('</section>');
   assert.match(sheet, /data-event="reopened".*data-event="runoff"/su);
-  assert.match(textOf(sheet), /6 texts were translated or had their translations updated \(English\)\./u);
+  assert.match(textOf(sheet), /translation was added or changed after voting began: 6\./u);
   assert.doesNotMatch(report, /Edited after/u);
 
   const short = String(await day.file('report.html?lang=en&annex=0'));
@@ -73,10 +73,10 @@ test('an edit shows the language that changed, and a corrected translation is ca
   await day.desk.act('amend', { item: 'v', option: 'a', text: { en: 'Z', fr: 'Le a' } });
   await day.desk.act('amend', { item: 'v', option: 'b', text: { en: 'B', fr: 'La b' } });
   const english = textOf(await day.file('report.html?lang=en'));
-  assert.deepEqual(english.match(/Edited after.*/gu), ['Edited after 3 people had voted: “A” became “Z”']);
+  assert.deepEqual(english.match(/Edited after.*/gu), ['Edited after 3 people had voted: “A” became “Z”.']);
   const signed = (await wordOf(day)).map(({ text }) => text).join('\n');
-  assert.deepEqual(signed.match(/Edited after.*/gu), english.match(/Edited after.*/gu));
-  assert.match(english, /\(French\)\. The translation “Le b” is now “La b”\./u);
+  assert.deepEqual(signed.match(/Edited after[^.]*\./gu), english.match(/Edited after.*/gu));
+  assert.match(english, /Translation corrected after voting began: “Le b” is now “La b”\./u);
   assert.match(textOf(await day.file('report.html?lang=fr')), /«\sA\s» remplacé par «\sZ\s»/u);
 });
 

@@ -14,7 +14,14 @@ const choices = (ids) => ids.map((choice) => ({ choice }));
 
 /** The lab is adopted, and the other four tie for the remaining places. */
 async function tiedDay(t, seats) {
-  const priorities = { id: 'priorities', kind: 'vote', title: 'Priorities', method: 'approval', params: { seats } },
+  const priorities = {
+      id: 'priorities',
+      kind: 'vote',
+      title: 'Priorities',
+      role: 'priorities',
+      method: 'approval',
+      params: { seats },
+    },
     day = await StrategyDay.open(t, { items: [{ ...priorities, options: optionsOf(THEMES) }] });
   await day.holds('priorities', [{ approve: THEMES }, { approve: ['lab'] }]);
   day.addsRunoff = (id, ids, more) =>

@@ -123,7 +123,7 @@ test('a motion keeps its note, and a later change of its wording is marked', asy
   await day.desk.act('amend', { item: 'v', text: 'Another sample' });
   await allSay(day, /The wording was edited after people had voted/u);
   assert.match(await workbookOf(day), /“Sample” became “Another sample”/u);
-  assert.match(await recountOf(day), /Edited after people had voted: "Sample" became "Another sample"/u);
+  assert.match(await recountOf(day), /Edited after 3 people had voted: “Sample” became “Another sample”/u);
   assert.deepEqual((await roundFor(day, 'organiser')).edited, [{ before: 'Sample', after: 'Another sample' }]);
   assert.equal((await roundFor(day, 'stage')).edited, undefined);
 });
@@ -145,13 +145,13 @@ test('a vote that was reopened or repeated says so wherever its result is', asyn
   await day.holds('v', choices('b'));
   assert.doesNotMatch((await documentsOf(day)).slides, /reopened|more than once/u);
   await day.holds('v', choices('baa'));
-  await allSay(day, /Voting was closed and then reopened/u);
-  assert.match(await recountOf(day), /Voting was closed and then reopened/u);
+  await allSay(day, /Voting was reopened, and the outcome changed/u);
+  assert.match(await recountOf(day), /Voting was reopened, and the outcome changed/u);
   assert.equal((await roundFor(day, 'organiser')).reopened, true);
   await day.desk.act('round', { item: 'v' });
   await day.holds('v', choices('bba'), 2);
   await day.desk.act('stands', { item: 'v', round: 1 });
-  await allSay(day, /held more than once\. Round 1 is the official one/u);
+  await allSay(day, /Another round had a different outcome\. Round 1 is the official one/u);
 });
 
 test('raised hands count as voters when no phone is present', async (t) => {

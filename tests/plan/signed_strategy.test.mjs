@@ -78,7 +78,8 @@ test('the strategy of an eventful day', async (t) => {
 
   await t.test('the reader learns of the reopening, and of three places although four options led', async () => {
     const report = String(await day.file('report.html?lang=en'));
-    assert.match(under('Priorities').join(' '), /closed after 10 people had voted, and then reopened/u);
+    assert.match(under('Priorities').join(' '), /Voting was reopened, and the outcome changed/u);
+    assert.match(outputs.word, /closed after 10 people had voted, and then reopened/u);
     assert.match(textOf(report), /Participants settled the tie in a runoff, in favour of “Wastewater treatment”/u);
     assert.doesNotMatch(textOf(report), /top 4 places/u);
     assert.doesNotMatch(outputs.word, /would (?:not )?change/u);

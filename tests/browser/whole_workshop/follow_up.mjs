@@ -11,6 +11,7 @@ import { Records } from '../room/people.mjs';
 import { backToConsole, savesRow } from '../room/projects.mjs';
 import { reportSkip } from '../room/skipped_checks.mjs';
 import { bytes } from '../room/taken_home.mjs';
+import { correctRole, enterHeadCount } from './recorded_facts.mjs';
 import { keepsSettings } from './settings.mjs';
 import { checkStrategy } from './strategy_model.mjs';
 import { translateEverything } from './translating.mjs';
@@ -64,7 +65,7 @@ function readResult() {
 }
 
 /** Results shows what the room saw. @param {Workshop} workshop */
-async function reviewResults({ desk, screens, faults, model }) {
+async function reviewResults({ running, desk, screens, faults, model }) {
   await entersMode(desk, 'results');
   for (const [id, shown] of model.shown) {
     await desk.selects(id);
@@ -74,6 +75,9 @@ async function reviewResults({ desk, screens, faults, model }) {
     if (shown.check) compare('check code', check, shown.check.slice(-9));
     for (const [option, count] of Object.entries(shown.counts ?? {})) compare(option, counts[option], count);
   }
+  await correctRole(desk, running);
+  await enterHeadCount(desk, running);
+  await screens.look('the head count in Results');
 }
 
 /** The scores of a vote that only adds up, from the ballots that the test cast. */

@@ -1,0 +1,37 @@
+// Every page prints the notices that it is sent, whatever their kind.
+
+import { test } from 'node:test';
+
+import { StrategyDay } from '../plan/strategy_day.mjs';
+import { poll } from '../support/agenda.mjs';
+import { Desk, Phone, Records, Stage } from './room/people.mjs';
+import { inEachEngine } from './room/suite.mjs';
+
+/** Runs in the page: adds a notice to every round that arrives from now on. */
+function injectNotice() {
+  const { parse } = JSON,
+    notice = { kind: 'unknown-kind', message: { say: 'notice_annulled_round', why: { text: 'INJECTED' } } };
+  JSON.parse = (text) =>
+    parse(text, (name, value) =>
+      name === 'rounds' && value[0]?.status ? value.map((round) => ({ ...round, notices: [notice] })) : value,
+    );
+}
+
+inEachEngine('notices', (place) => {
+  test('a notice of an unknown kind is on the phone, the projector, the console and the results page', async (t) => {
+    const day = await StrategyDay.open(t, { languages: ['en'], items: [poll('vote', { decides: true })] }),
+      people = [];
+    for (const Page of [Phone, Stage, Desk, Records]) people.push(await Page.open(await place.context(t), day.running));
+    for (const { page } of people) await page.eval(injectNotice);
+    await day.holds(
+      'vote',
+      [...'aabab'].map((choice) => ({ choice })),
+    );
+    for (const person of people)
+      await person.sees(`the notice (${person.constructor.name})`, () =>
+        [...document.querySelectorAll('[data-notice=unknown-kind]')].some(
+          (node) => node.checkVisibility() && node.textContent.includes('INJECTED'),
+        ),
+      );
+  });
+});

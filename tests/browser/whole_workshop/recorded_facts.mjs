@@ -1,0 +1,32 @@
+// What the facilitator records in Results after the votes: a vote's role and the head count.
+
+import { wordText } from '../../documents/office_text.mjs';
+import { until } from '../../support/until.mjs';
+import { bytes } from '../room/taken_home.mjs';
+
+const ROLE = '[data-field=recorded-role]';
+const HEAD_COUNT = 987;
+
+/** Gives the vote on screen another role, if it can have one, and then its own again. */
+export async function correctRole(desk, running) {
+  const roles = await desk.page.eval((selector) => {
+    const select = document.querySelector(selector);
+    return select && [[...select.options].find(({ selected }) => !selected).value, select.value];
+  }, ROLE);
+  for (const role of roles ?? []) {
+    await desk.picks(ROLE, role);
+    await until(`the role ${role} in the log`, async () =>
+      String((await bytes(running, 'log.jsonl')).body).includes(`"role":"${role.split(' ')[0]}","type":"role"`),
+    );
+    await desk.sees(`the role ${role}`, () => !document.querySelector('[data-part=role][data-assumed]'));
+  }
+}
+
+export async function enterHeadCount(desk, running) {
+  await desk.page.eval(() => document.querySelector('[data-field=head-count]').focus());
+  await desk.page.type(String(HEAD_COUNT));
+  await desk.page.press('Enter');
+  await until('the head count in the minutes', async () =>
+    /987|٩٨٧/u.test(wordText((await bytes(running, 'minutes.docx?lang=en')).body).split('\n# ')[1]),
+  );
+}
