@@ -51,9 +51,15 @@ async function documentsIn(workshop, lang, archive, has_cards) {
     published = await request(workshop, `/plan/${workshop.code}?lang=${lang}`),
     // Until the plan is shown on the projector, only the archive has its page.
     plan_page = published.ok ? await published.text() : archive.get(`sawt-${workshop.code}/plan-${lang}.html`);
+  const word = wordText(await file('plan.docx')),
+    minutes = wordText(await file('minutes.docx')),
+    strategy = wordText(await file('strategy.docx'));
   return {
+    // `plan.docx` is one of these, unless a meeting with a strategy also had motions or elections.
+    ...(minutes !== word && { minutes }),
+    ...(minutes !== word && strategy !== word && { strategy }),
     report: htmlText(await file('report.html')),
-    word: wordText(await file('plan.docx')),
+    word,
     slides: slidesText(await file('slides.pptx')),
     workbook: await workbookText(await file('log.xlsx')),
     plan_page: htmlText(plan_page),

@@ -1,7 +1,7 @@
 // An ordinary strategy day with a shared tablet, whose plan is corrected, translated and tracked afterwards.
 // Ten people use phones and two use the tablet.
 
-import { Voter } from '../../support/client.mjs';
+import { holdWithTablet } from '../../support/tablet.mjs';
 import { approvals, from, groupsOf, optionsOf, start, text, vote } from './parts.mjs';
 
 const themes = optionsOf({
@@ -27,15 +27,7 @@ const swot = {
   },
 };
 
-/** The last two ballots come from the tablet, which starts a new session for each. */
-async function holdWithTablet(day, item, ballots) {
-  const key = new URLSearchParams(new URL(day.desk.welcome.pages.tablet.url).hash.slice(1)).get('key'),
-    sessions = [0, 1].map(() => new Voter(day.running, 'designers', key));
-  await Promise.all(sessions.map((session) => session.start()));
-  day.hall.push(...sessions);
-  await day.holds(item, ballots);
-  for (const session of day.hall.splice(-2)) session.stop();
-}
+const TABLET_USERS = ['designers', 'designers'];
 
 export async function hold(t) {
   const agenda = {
@@ -74,6 +66,7 @@ export async function hold(t) {
     day,
     'priorities',
     points.map((one) => ({ points: one })),
+    TABLET_USERS,
   );
 
   const tables = themes
@@ -100,7 +93,7 @@ export async function hold(t) {
     }),
     'tables',
   );
-  await holdWithTablet(day, 'selection', approvals(...Array(7).fill('ab'), 'a', 'ac', 'c', 'a', 'b'));
+  await holdWithTablet(day, 'selection', approvals(...Array(7).fill('ab'), 'a', 'ac', 'c', 'a', 'b'), TABLET_USERS);
 
   const selected = candidates.slice(0, 2).map((option) => ({ ...option, from: from('selection', option.id) }));
   await day.add(
