@@ -75,6 +75,7 @@ test('agenda fields', () => {
       fieldsIn,
     ),
     fieldsIn('## Saving and reusing an agenda'),
+    fieldsIn('### SWOT boards'),
     column(section('docs/voting-methods.md', '### Axes')),
   ];
   for (const fields of sawt.agendaObjects())
