@@ -34,4 +34,19 @@ inEachEngine('notices', (place) => {
         ),
       );
   });
+
+  test('the console draws a reopened vote’s chart, without the notices that only staff get', async (t) => {
+    const day = await StrategyDay.open(t, { languages: ['en'], items: [poll('vote', { decides: true })] });
+    await day.holds('vote', [{ choice: 'b' }]);
+    await day.holds(
+      'vote',
+      [...'baa'].map((choice) => ({ choice })),
+    );
+    const desk = await Desk.open(await place.context(t), day.running);
+    await desk.sees('the notice', () => document.querySelector('[data-notice=reopening-decided]'));
+    await desk.sees('the projector’s preview', () => {
+      const page = document.querySelector('iframe')?.contentDocument;
+      return page?.querySelector('.heading') && !page.querySelector('[data-notice]');
+    });
+  });
 });

@@ -17,7 +17,9 @@ import { saidText } from './sheet.js';
 export function noticesOf(i18n, item, round) {
   const notices = item?.rounds?.find((each) => each.round === round)?.notices;
   if (!item || !notices) return [];
-  return notices.map(({ kind, message, option, details = false }, at) => ({
+  // The console's previews pass staff notices to the projector's page, whose catalogue has only those for the room.
+  const readable = notices.filter(({ message }) => i18n.t(message.say, {}, '') !== '');
+  return readable.map(({ kind, message, option, details = false }, at) => ({
     key: `${at} ${kind} ${option}`,
     text: saidText(i18n, item, message),
     is_detail: details,
