@@ -106,6 +106,30 @@ inEachEngine(
       }
     });
 
+    test('a title’s corrected spelling and translation reach the ballot, but a new meaning does not', async (t) => {
+      const { running, byWire, desk, fills, saves, has } = await groupWork(t, place, { what: 'A libary' }),
+        onBallot = async () => (await facilitator(t, running)).welcome.workshop.items[1].options[0].text;
+      await desk.closes();
+      const from = [{ item: 'tables', round: 1, options: ['1-1'] }],
+        options = [
+          { id: 'a', text: 'A libary', from },
+          { id: 'b', text: 'Another project' },
+        ];
+      await byWire.act('replace', { item: 'first', what: { ...agenda.items[1], options } });
+      await desk.click(cell('1-1', 'what'));
+      await fills(ANSWER, 'A library');
+      await desk.click('[data-act="project-translate"]');
+      await fills('[data-field="project-fr"]', 'Une bibliothèque');
+      await saves();
+      const corrected = { en: 'A library', fr: 'Une bibliothèque' };
+      assert.deepEqual(await onBallot(), corrected);
+      await desk.click(cell('1-1', 'what'));
+      await fills(ANSWER, 'A football pitch');
+      await saves();
+      await has('1-1', 'what', 'A football pitch');
+      assert.deepEqual(await onBallot(), corrected);
+    });
+
     test('corrects, completes, translates and hides answers, and group work continues with all of them', async (t) => {
       const { desk, reads, fills, saves, result, has } = await groupWork(
         t,

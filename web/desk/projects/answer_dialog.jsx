@@ -19,7 +19,7 @@ import {
   useSend,
 } from './form_parts.jsx';
 import { projectAt } from './model.js';
-import { voteThatSelected } from './selection.js';
+import { titleCorrections, voteThatSelected } from './selection.js';
 
 /** @typedef {import('./model.js').Answer} Answer */
 
@@ -50,8 +50,8 @@ export function AnswerDialog({ place, name, title }) {
   const known = useRef({ opened: now, seen: now }).current;
   const [is_same_meaning, setSameMeaning] = useState(/** @type {boolean | null} */ (null));
   const outdated = outdatedIn(known.opened, draft),
-    keeps_translations = is_same_meaning ?? !changesMeaning(known.opened.text, draft.text),
-    removed = Object.fromEntries(keeps_translations ? [] : outdated.map((lang) => [lang, '']));
+    keeps_meaning = is_same_meaning ?? !changesMeaning(known.opened.text, draft.text),
+    removed = Object.fromEntries(keeps_meaning ? [] : outdated.map((lang) => [lang, '']));
   const changes = changesOf(known.opened, { ...draft, translations: { ...draft.translations, ...removed } }),
     choices = answerChoices(item, name, desk.clock());
   const display = (/** @type {string} */ value) => (value ? answerText(i18n, item, name, value) : t('plan_missing'));
@@ -85,9 +85,18 @@ export function AnswerDialog({ place, name, title }) {
     Object.assign(known, { opened: { ...known.opened, ...saved }, seen: { ...known.seen, ...saved } });
     return save(rest);
   }
+  /** A title also stands on the ballots that the project was put on. They keep a title whose meaning has changed. */
+  async function saveEverywhere() {
+    const before = known.seen.text;
+    if (!(await save())) return false;
+    if (name === 'what' && draft.text && !draft.hidden && keeps_meaning && !desk.state.workshop?.archived)
+      for (const command of titleCorrections(desk.state, place, before, changes.text ?? before, changes.translations))
+        await send(command);
+    return true;
+  }
   function keepMine() {
     known.seen = now;
-    return save();
+    return saveEverywhere();
   }
   function takeTheirs() {
     Object.assign(known, { opened: now, seen: now });
@@ -118,7 +127,7 @@ export function AnswerDialog({ place, name, title }) {
         has_conflict && { act: 'project-theirs', label: t('project_theirs'), run: takeTheirs },
         has_conflict
           ? { id: 'save', act: 'project-mine', label: t('project_mine'), run: keepMine }
-          : { id: 'save', act: 'project-save', label: t('save'), tone: 'act', run: save },
+          : { id: 'save', act: 'project-save', label: t('save'), tone: 'act', run: saveEverywhere },
       ]}
     >
       {selected_by && (
@@ -136,10 +145,10 @@ export function AnswerDialog({ place, name, title }) {
           <Checkbox
             act="same-meaning"
             label={t('texts_same_meaning')}
-            checked={keeps_translations}
+            checked={keeps_meaning}
             onChange={setSameMeaning}
           />
-          {!keeps_translations && <p class="small soft">{t('project_outdated')}</p>}
+          {!keeps_meaning && <p class="small soft">{t('project_outdated')}</p>}
         </div>
       )}
       {name === 'by' && (

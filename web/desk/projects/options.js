@@ -17,7 +17,7 @@ const phrase = (lang, key, values = {}) =>
  * Nobody says which language a group wrote in, so the original takes the first untranslated one whose script fits.
  * @param {string} original @param {Record<string, string> | undefined} translations @param {readonly string[]} languages @returns {T}
  */
-function multilingual(original, translations = {}, languages) {
+export function multilingual(original, translations = {}, languages) {
   if (Object.keys(translations).length === 0) return original;
   const free = languages.filter((lang) => !translations[lang]),
     lang = languageOf(/\p{L}/u.exec(original)?.[0] ?? '', free);

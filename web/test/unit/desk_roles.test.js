@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { purposeAfterChange } from '../../desk/editor/purpose.js';
 import { fittingRole, followUpRole } from '../../desk/editor/role.js';
 import { withoutReplacedPrompts } from '../../desk/prepare/swot_prompts.js';
-import { voteThatSelected } from '../../desk/projects/selection.js';
+import { titleCorrections, voteThatSelected } from '../../desk/projects/selection.js';
 
 test('a chosen role stays while it fits, and the usual one follows the method', () => {
   const roleAfter = (role, from, to) => purposeAfterChange({ decides: true, role }, from, to, false).role;
@@ -54,4 +54,27 @@ test('a project counts as selected if a vote on projects adopted it, also throug
     state = { items, order: Object.keys(items), tallies: { 'first/1': adopting('a', 'b'), 'budget/1': adopting('x') } };
   const selector = (project) => voteThatSelected(state, { item: 'groups', round: 1, project })?.id;
   assert.deepEqual(['1-1', '1-2'].map(selector), ['budget', undefined]);
+});
+
+test('a corrected title reaches the options that were made from that project, in the language that had it', () => {
+  const option = (id, text, item, source) => ({ id, text, from: [{ item, round: 1, options: [source] }] }),
+    items = {
+      first: { id: 'first', options: [option('a', 'Libary', 'groups', '1-1'), option('b', 'Libary', 'groups', '2-1')] },
+      budget: { id: 'budget', options: [option('x', { en: 'Libary', fr: 'Bibliothèque' }, 'first', 'a')] },
+      reworded: { id: 'reworded', options: [option('y', 'Books', 'first', 'a')] },
+    },
+    place = { item: 'groups', round: 1, project: '1-1' };
+  assert.deepEqual(titleCorrections({ items, order: Object.keys(items) }, place, 'Libary', 'Library'), [
+    { do: 'amend', item: 'first', option: 'a', text: 'Library' },
+    { do: 'amend', item: 'budget', option: 'x', text: { en: 'Library', fr: 'Bibliothèque' } },
+  ]);
+  const state = { items, order: Object.keys(items), workshop: { languages: ['en', 'fr', 'ar'] } };
+  assert.deepEqual(
+    titleCorrections(state, place, 'Libary', 'Libary', { ar: 'مكتبة', fr: '' }).map(({ text }) => text),
+    [
+      { en: 'Libary', ar: 'مكتبة' },
+      { en: 'Libary', fr: 'Bibliothèque', ar: 'مكتبة' },
+    ],
+  );
+  assert.deepEqual(titleCorrections(state, place, 'Libary', 'Libary'), []);
 });
