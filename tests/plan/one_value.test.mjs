@@ -105,7 +105,7 @@ for (const seed of SEEDS)
     const total = cast.costs['1-1'] + cast.costs['2-1'],
       [{ projects }] = JSON.parse(await day.file('projects')).workshops,
       selected = projects.filter((one) => one.selected);
-    assertOneValue(documents, 'the total', [/total for [^:]*: (\d+)/g, /^\|  \| Total \| (\d+)/gm], total, [
+    assertOneValue(documents, 'the total', [/total for [^:]*: (\d+)/g, /^\| {2}\| Total \| (\d+)/gm], total, [
       'report',
       'slides',
       'plan page',
@@ -130,6 +130,7 @@ for (const seed of SEEDS)
       'plan page',
       ...WORD_FILES,
     ]);
+    assertOneValue(later, 'those without a device', [/Present without a device \| (\d+)/g], 7, WORD_FILES);
     assertOneValue(later, 'the remaining total', [/dropped since, it is (\d+)/g], cast.costs['2-1'], [
       'report',
       'slides',

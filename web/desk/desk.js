@@ -13,7 +13,7 @@
 //                 countdown, countdown-SECONDS, countdown-start, countdown-more, countdown-stop, then-warn, then-close;
 //                 mode-NAME, select, quick-question, method-NAME, save, save-open, edit, amend, ask-again, make-anonymous;
 //                 Prepare: add, add-KIND (first-add-KIND in an empty agenda), paste-agenda, undo, redo, duplicate-item, remove, remove-sure,
-//                 setting-NAME, results-NAME, option-details, toggle-shuffle, toggle-plain, discard, preview-projector, preview-phone,
+//                 setting-NAME, results-NAME, option-details, toggle-shuffle, toggle-plain, toggle-weights, discard, preview-projector, preview-phone,
 //                 edit-in-LANG, translations, confirm-translation, same-meaning, make-original, save-translations, open-translations,
 //                 open-agenda-file, pasted-kind, split-pasted, join-pasted, reverse-scale, checklist, clean-start;
 //                 Results: download-FORMAT, chart-png, chart-svg, chart-copy, save-head-count; cut-all, cut-groups, round-NUMBER, show-round, sort, privacy;

@@ -21,7 +21,9 @@ std::string attendance_sentences(const voice& in, const workshop_attendance& att
 }
 
 std::string groups_basis_text(const voice& in, const workshop_attendance& attendance) {
-    return attendance.people == attendance.recorded ? "" : std::string(in(words::attendance_groups));
+    if (attendance.people == attendance.recorded) return {};
+    const std::string basis(in(words::attendance_groups));
+    return attendance.people > attendance.recorded ? basis : basis + " " + std::string(in(words::attendance_fewer));
 }
 
 std::string ballots_text(const voice& in, const decision& of) {

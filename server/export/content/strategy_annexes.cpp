@@ -110,10 +110,17 @@ strategy_part vote_history_part(const voice& in, const minutes& told, const std:
         for (const history_line& line : history)
             if (line.vote == vote && (line.kind != "runoff" || vote->decided.runoffs.empty()))
                 sentences.push_back(line.outcome.empty() ? line.text : line.text + " " + line.outcome);
-        for (const decision& round : told.decisions)
-            for (std::string& text : content::notice_texts(in, round.notices, notice_prominence::details))
-                if (round.plan.id == vote->plan.id && std::ranges::count(sentences, text) == 0)
-                    sentences.push_back(std::move(text));
+        const auto is_in_history = [&](const notice& one) {
+            return std::ranges::any_of(
+                history, [&](const history_line& line) { return line.vote == vote && line.kind == one.kind; });
+        };
+        for (const decision& round : told.decisions) {
+            if (round.plan.id != vote->plan.id) continue;
+            std::vector<notice> notices = round.notices;
+            std::erase_if(notices, is_in_history);
+            for (std::string& text : content::notice_texts(in, notices, notice_prominence::details))
+                if (std::ranges::count(sentences, text) == 0) sentences.push_back(std::move(text));
+        }
         const std::string name =
             in(words::history_vote, in.number(vote->number), quoted_name(in, in.text(vote->plan.title)));
         if (!sentences.empty()) part.points.push_back(in(words::pair, name, joined(sentences, " ")));

@@ -64,7 +64,10 @@ document_parts participants_chapter(const voice& in, const minutes& told) {
     if (part.table.rows.empty()) return {};
     const workshop_attendance& attendance = told.strategy.attendance;
     part.notes = {merged_groups_text(in, told, told.joined), content::groups_basis_text(in, attendance)};
-    if (attendance.people == attendance.recorded)
+    if (attendance.people > attendance.recorded)
+        part.table.rows.push_back({{std::string(in(words::attendance_others)), ""},
+            {in.number(attendance.people - attendance.recorded), ""}});
+    if (attendance.people >= attendance.recorded)
         part.table.rows.push_back({{std::string(in(words::document_total)), ""}, {in.number(attendance.people), ""}});
     else
         part.table.layout = table_layout::list;

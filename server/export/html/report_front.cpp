@@ -28,7 +28,11 @@ std::string people(const voice& in, const minutes& told) {
             merged.append(merged.empty() ? "" : in(words::and_)).append(bdi(group_name(in, told.plan, id)));
         if (!merged.empty()) groups += " (" + merged + ")";
     }
-    const std::string basis = content::groups_basis_text(in, told.strategy.attendance);
+    const workshop_attendance& attendance = told.strategy.attendance;
+    if (!groups.empty() && attendance.people > attendance.recorded)
+        groups +=
+            " · " + escaped(in(words::attendance_others)) + " " + in.number(attendance.people - attendance.recorded);
+    const std::string basis = content::groups_basis_text(in, attendance);
     if (!groups.empty() && !basis.empty()) groups += " <small>" + escaped(basis) + "</small>";
     return "<p class=\"people\">" + (groups.empty() ? all : in(words::pair, all, groups)) + "</p>";
 }

@@ -30,6 +30,7 @@ std::vector<std::string> weighted_groups(const facts& f) {
 }
 
 void tell_weights(const facts& f, telling& t) {
+    if (is_by_tables(f.what())) return;
     const group_weighting& weighting = f.what().weighting;
     const bool is_share = weighting.how == group_weighting::mode::share;
     enumeration groups;

@@ -184,7 +184,10 @@ private:
         for (std::uint32_t i = 0; i < vote_.options.size(); ++i)
             people.emplace_back(vote_.options[i].text, supporters(result, i));
         if (std::all_of(people.begin(), people.end(), [](const auto& one) { return one.second == 0; })) return;
-        if (vote_.in_favour.empty()) return add(kinds::option_people, {{"list", std::move(people)}});
+        if (vote_.in_favour.empty())
+            return add(decides(vote_) && role_of(state_, it_) == item_role::election ? kinds::candidate_people
+                                                                                     : kinds::option_people,
+                {{"list", std::move(people)}});
         const std::size_t in_favour = vote_.option_ids.front() == vote_.in_favour ? 0 : 1;
         add(kinds::motion_people, {{"a", people[in_favour].second}, {"b", people[1 - in_favour].second}});
     }

@@ -1,5 +1,7 @@
 // The days before: the workshop is created, edited, duplicated and rehearsed, and the rehearsal's edits are kept.
 
+import assert from 'node:assert/strict';
+
 import { call, create } from '../../support/http.mjs';
 import { addsVote, choosesInAddMenu, editsItem, removesItem, saves, thumbnailIds } from '../room/editor.mjs';
 import { Images } from '../room/images.mjs';
@@ -40,6 +42,18 @@ async function createWorkshop(workshop, page) {
   await call(created, 'roster', { edition: 0, rows });
 }
 
+/** If the vote has the checkbox for group weights, changes it, checks what was saved, and changes it back. */
+async function switchWeightsTwice(workshop, desk, id) {
+  const box = desk.page.raw.locator('[data-act="toggle-weights"]:enabled');
+  if ((await box.count()) === 0) return;
+  for (let times = 0; times < 2; times++) {
+    await box.click();
+    await saves(desk);
+    const { params } = (await settingsOf(workshop)).agenda.items.find((item) => item.id === id);
+    assert.deepEqual(params?.group_weights, (await box.isChecked()) ? undefined : {}, `the weights of ${id}`);
+  }
+}
+
 /** Rewrites each item's speaker note in Prepare. Then pastes, adds, moves and deletes items, and undoes that. */
 async function editAgenda(workshop, desk) {
   await desk.page.open(workshop.running.address('desk').replace('#', '?mode=prepare#'));
@@ -53,6 +67,7 @@ async function editAgenda(workshop, desk) {
     await editsItem(desk, id);
     await desk.page.raw.fill('[data-field="speaker-note"]', EDITED_NOTE);
     await saves(desk);
+    await switchWeightsTwice(workshop, desk, id);
     for (const { items } of [expected.agenda, expected.state])
       items.find((item) => item.id === id).speaker_note = EDITED_NOTE;
   }

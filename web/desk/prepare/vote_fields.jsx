@@ -22,6 +22,7 @@ import { Rows } from './rows.jsx';
 import { RuleField, summaryOf } from './rule_fields.jsx';
 import { ItemText, NumberField, useDraft } from './text_field.jsx';
 import { withTitle } from './texts.js';
+import { WeightSetting } from './weight_setting.jsx';
 
 /** @typedef {{draft: import('./item_draft.js').Draft}} Props */
 
@@ -276,6 +277,7 @@ function Settings({ draft }) {
       <div>
         {is_live && <ResultsSetting draft={draft} is_weighted={is_weighted} />}
         <SecrecySetting draft={draft} is_weighted={is_weighted} />
+        <WeightSetting draft={draft} />
         {is_live && <TimerSetting draft={draft} />}
         <DecisionSetting draft={draft} fields={[...rules, ...ELECTORATE]} />
         {has_options && <OptionsSetting draft={draft} />}

@@ -6,6 +6,7 @@ import { westernDigits } from '../../shared/numbers.js';
 import { Button } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { TextField } from '../components/fields.jsx';
+import { Note } from '../components/text.jsx';
 
 const HEAD_COUNT_MAX = 1_000_000;
 
@@ -13,12 +14,12 @@ export function HeadCount() {
   const { t, state, perform } = useDesk(),
     saved = state.workshop?.head_count;
   const [typed, setTyped] = useState(/** @type {string | null} */ (null));
-  const digits = westernDigits(typed ?? '').trim(),
+  const digits = westernDigits(typed ?? String(saved ?? '')).trim(),
     is_valid = /^\d*$/.test(digits) && Number(digits) <= HEAD_COUNT_MAX,
     is_changed = typed !== null && !(is_valid && Number(digits) === (saved ?? 0)),
-    counted = t(state.workshop?.admission === 'cards' ? 'head_count_cards' : 'head_count_devices', {
-      count: state.room.people ?? state.room.voters,
-    });
+    count = state.room.people ?? state.room.voters,
+    is_low = is_valid && Number(digits) > 0 && Number(digits) < count,
+    counted = t(state.workshop?.admission === 'cards' ? 'head_count_cards' : 'head_count_devices', { count });
 
   /** Also when the field loses the focus, so that a download that follows has the number. @param {Event} [event] */
   async function save(event) {
@@ -40,6 +41,7 @@ export function HeadCount() {
         value={typed ?? String(saved ?? '')}
         onChange={setTyped}
       />
+      {is_low && <Note class="draft-notice" data-part="head-count-low" text={t('head_count_low', { count })} />}
       {is_changed && <Button act="save-head-count" label={t('save')} off={!is_valid} run={() => save()} />}
     </form>
   );

@@ -35,6 +35,7 @@ export function RoleField({ item }) {
         onChange={correct}
       />
       <Note class="small soft" text={t(item.role ? 'role_can_change' : 'role_assumed')} />
+      {roles.includes('poll') && options.length > 1 && <Note class="small soft" text={t('role_was_poll')} />}
     </div>
   );
 }

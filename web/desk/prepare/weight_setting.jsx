@@ -1,0 +1,25 @@
+// Whether a vote uses the groups' weights. Only a workshop that has weights shows this.
+
+import { isWeighted } from '../../shared/result_status.js';
+import { useDesk } from '../components/context.js';
+import { Checkbox } from '../components/fields.jsx';
+import { useDraft } from './text_field.jsx';
+
+/** @param {{draft: import('./item_draft.js').Draft}} props */
+export function WeightSetting({ draft }) {
+  const { t, set } = useDraft(draft),
+    groups = useDesk().state.workshop?.groups ?? [],
+    { group_weights, ...others } = draft.value.params ?? {};
+  // An agenda file can give a vote weights of its own, which a checkbox would lose.
+  const has_own = others.group_mode === 'share' || Object.keys(group_weights ?? {}).length > 0;
+  if (has_own || draft.method === 'sheets' || !isWeighted({ params: {} }, groups)) return null;
+  return (
+    <Checkbox
+      act="toggle-weights"
+      label={t('weight_this_vote')}
+      checked={group_weights === undefined}
+      disabled={draft.value.secrecy === 'secret'}
+      onChange={(is_on) => set({ params: is_on ? others : { ...others, group_weights: {} } })}
+    />
+  );
+}
