@@ -194,7 +194,7 @@ inEachEngine('the desk', (place) => {
     );
     const stage = await Stage.open(await place.context(t), running);
     await stage.sees('which round is official', () =>
-      /Round \W?1\W? is the official result/u.test(document.body.innerText),
+      /not the official result; round \W?1\W? is/u.test(document.body.innerText),
     );
   });
 });

@@ -97,6 +97,7 @@ async function live(t) {
   await Promise.all(crowd.slice(1).map((voter) => voter.settled()));
   await byWire.act('close', { item: 'tied' });
   await byWire.act('tiebreak', { item: 'tied', options: ['b'] });
+  await byWire.act('role', { item: 'tied', role: 'election' });
   await byWire.act('update', { item: 'tied', what: { based_on: { item: 'swot', options: [] } } });
   await byWire.act('add', { what: extra });
   await byWire.act('replace', { item: extra.id, what: { ...extra, title: 'Another one' } });

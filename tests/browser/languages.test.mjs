@@ -147,7 +147,7 @@ inEachEngine(
       await entersMode(desk, 'results');
       await desk.picks(field('document-language'), 'fa');
       await seesText(desk, 'عباراتها الثابتة وشرح النتائج فلغتها \u2068الإنجليزية');
-      const asked = desk.page.raw.waitForRequest(/plan\.docx\?lang=fa\b/);
+      const asked = desk.page.raw.waitForRequest(/minutes\.docx\?lang=fa\b/);
       await desk.click('[data-act="download-plan"]');
       assert.equal((await (await asked).response()).status(), 200);
     });

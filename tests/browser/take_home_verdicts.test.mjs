@@ -94,7 +94,7 @@ test('what was decided is the same in report, sheets and READ-ME, and the table 
   for (const { id, says } of verdicts) {
     const [row, ...more] = decisions.filter((one) => one[1] === id && one[head.indexOf('Official')]);
     assert.deepEqual(more, [], `${id}: one round stands`);
-    assert.equal(row[2], says, `${id} in the sheets`);
+    assert.equal(row[2].split('\n')[0], says, `${id} in the sheets`);
     assert.equal(row[3], 6);
     assert.ok(row[head.indexOf('Closed')] instanceof Date, 'a time is a time');
     assert.ok(readMe.includes(`- ${id}\n  ${says}\n`), `${id} in READ-ME`);

@@ -23,8 +23,7 @@ export async function correctRole(desk, running) {
 }
 
 export async function enterHeadCount(desk, running) {
-  await desk.page.eval(() => document.querySelector('[data-field=head-count]').focus());
-  await desk.page.type(String(HEAD_COUNT));
+  await desk.page.type('[data-field=head-count]', String(HEAD_COUNT));
   await desk.page.press('Enter');
   await until('the head count in the minutes', async () =>
     /987|٩٨٧/u.test(wordText((await bytes(running, 'minutes.docx?lang=en')).body).split('\n# ')[1]),
