@@ -29,8 +29,8 @@ export function bestMatch(wanted, offered) {
   return undefined;
 }
 
-/** The first of the reader's languages that has a complete catalogue. @param {readonly string[] | undefined} wanted */
-export const nearestLang = (wanted) => bestMatch(wanted, LANGS) ?? LANGS[0];
+/** The first of the reader's languages that has a complete catalogue, else English. @param {readonly string[] | undefined} wanted */
+export const nearestLang = (wanted) => bestMatch(wanted, LANGS) ?? 'en';
 
 /** What a workshop can be read in. One in "en-GB" does not also offer "en". @param {readonly Lang[]} languages */
 export const offeredIn = (languages) =>
