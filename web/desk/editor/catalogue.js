@@ -116,7 +116,7 @@ export const FAMILIES = [
         method: 'score',
         ballot: 'scores',
         asks: true,
-        fields: [...scale(0, 10), ...ends, choice('rank_by', ['mean', 'median', 'sum']), raters, seats, ties],
+        fields: [...scale(1, 5), ...ends, choice('rank_by', ['mean', 'median', 'sum']), raters, seats, ties],
       },
       { method: 'star', ballot: 'scores', fields: [number('max', 5, { most: 100 }), ...ends], fixed: { min: 0 } },
       { method: 'agreement', ballot: 'scores', asks: true, fields: [...scale(1, 5), ...ends] },

@@ -7,7 +7,7 @@ import { fittingRole } from './role.js';
 /** @typedef {import('../../shared/purpose.js').Purpose} Purpose */
 
 /** In an agenda file these decide, but a new one starts as a poll. */
-const PLAIN_CHOICES = ['plurality', 'approval'];
+const PLAIN_CHOICES = ['plurality', 'approval', 'borda'];
 
 /** @param {string} method @returns {Purpose[]} */
 export const purposesFor = (method) =>

@@ -24,9 +24,9 @@ function saved(draft) {
   );
 }
 
-test('a new plain choice or rating is a poll, and a new vote with points or ranks is a selection', () => {
+test('a new plain choice, ranking or rating is a poll, and a new vote with points or a runoff is a selection', () => {
   const first = (method) => purposeOfDraft(draftOf(method));
-  assert.deepEqual(['plurality', 'approval', 'score', 'words'].map(first), ['poll', 'poll', 'poll', 'poll']);
+  assert.deepEqual(['plurality', 'approval', 'borda', 'score', 'words'].map(first), Array(5).fill('poll'));
   assert.deepEqual(['dots', 'irv', 'pb_mes'].map(first), ['selection', 'selection', 'selection']);
 });
 
