@@ -22,6 +22,17 @@ int fail(int status, const std::string& text) {
 
 }  // namespace sawt::cli
 
+namespace {
+
+std::string unknown_command_text(const CLI::App& app, const std::string& typed) {
+    std::string names;
+    for (const CLI::App* command : app.get_subcommands([](const CLI::App*) { return true; }))
+        names.append(names.empty() ? "" : ", ").append(command->get_name());
+    return "\"" + typed + "\" is not a command. The commands are: " + names + " (try: sawt --help)";
+}
+
+}  // namespace
+
 int main(int argc, char** argv) {
     using namespace sawt::cli;
     sawt::platform::prepare_process();
@@ -94,6 +105,7 @@ int main(int argc, char** argv) {
     } catch (const CLI::Success& asked) {
         return app.exit(asked);  // --help, --version
     } catch (const CLI::ParseError& wrong) {
+        if (app.get_subcommands().empty() && argv[1][0] != '-') return fail(2, unknown_command_text(app, argv[1]));
         return fail(2, std::string(wrong.what()) + " (try: sawt --help)");
     } catch (const std::bad_alloc&) {
         return fail(verifying->parsed() ? 2 : 1, "there is not enough memory for this input");

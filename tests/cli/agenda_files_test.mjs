@@ -66,3 +66,9 @@ test('a file whose name is not UTF-8 is served', () => {
   assert.match(spawnSync('sh', ['-c', script, program, path], { encoding: 'utf8' }).stderr, /missing cannot be read/);
   assert.match(spawnSync(program, ['keys', '--data', join(path, 'data')], { encoding: 'utf8' }).stdout, /join code/);
 });
+
+test('an unknown command is named, with the commands that exist', async () => {
+  const { code, stderr } = await runAsync(['serv', 'agenda.json']);
+  assert.equal(code, 2);
+  assert.match(stderr, /"serv" is not a command\. The commands are: serve, .*verify/);
+});
