@@ -3,6 +3,7 @@
 #include "server/export/accent.hpp"
 #include "server/export/content/sheet_text.hpp"
 #include "server/export/words.hpp"
+#include "server/export/content/category_board.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -85,6 +86,12 @@ std::vector<std::string> chart_remarks(const voice& in, const decision& of) {
     if (std::string ends = scale_ends_text(in, of); !ends.empty()) texts.push_back(std::move(ends));
     for (const sheet_words& note : of.chart.notes) texts.push_back(said(in, of, note));
     return texts;
+}
+
+std::string omitted_responses_text(const voice& in, const decision& of, std::size_t shown) {
+    if (!of.has_result() || of.chart.layout.kind != chart_kind::terms) return {};
+    const std::size_t all = stacks_of(of).size();
+    return all > shown ? in(words::responses_shown, in.number(shown), in.number(all)) : "";
 }
 
 std::string role_colour(row_role role, const std::string& accent) {

@@ -28,6 +28,9 @@ std::string tie_text(const voice& in, const chart_row& row);
 // that of the bars.
 std::vector<std::string> chart_remarks(const voice& in, const decision& of);
 
+// Says that written responses were left out, if there are more than `shown`. Otherwise empty.
+std::string omitted_responses_text(const voice& in, const decision& of, std::size_t shown);
+
 std::string role_colour(row_role role, const std::string& accent);
 
 // Of a class of ratings, from the opposing colour for the lowest through grey to the accent for the highest.

@@ -14,6 +14,7 @@ struct vote_slide {
     const decision* vote;
     std::optional<word> heading;     // what the vote is to the strategy; without one, its question is the title
     std::vector<std::string> notes;  // beside the result
+    std::vector<std::string> cards;  // open answers, which take the place of a chart
 };
 
 struct slide_outline {

@@ -98,10 +98,11 @@ strategy_part result_part(
     std::ranges::move(
         content::notice_texts(in, of.notices, notice_prominence::beside), std::back_inserter(part.paragraphs));
     std::ranges::move(chart_remarks(in, of), std::back_inserter(part.paragraphs));
+    const std::size_t rows =
+        longest_chart_label(in, of) > long_label_length ? long_label_rows_on_page : chart_rows_on_page;
+    part.paragraphs.push_back(omitted_responses_text(in, of, rows));
     std::erase(part.paragraphs, "");
-    const bool has_long_labels = longest_chart_label(in, of) > long_label_length;
-    part.charts = result_charts(
-        in, of, document_accent(told.plan.look.accent), has_long_labels ? long_label_rows_on_page : chart_rows_on_page);
+    part.charts = result_charts(in, of, document_accent(told.plan.look.accent), rows);
     part.notes = {result_facts(in, of)};
     if (!of.why.how.empty()) part.notes.push_back(in.text(of.why.how));
     return part;

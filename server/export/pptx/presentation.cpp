@@ -17,6 +17,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <utility>
 
 namespace sawt::exporting {
 
@@ -81,12 +82,16 @@ public:
             result_facts(in_, of);
         const std::vector<result_chart> charts = result_charts(in_, of, accent_, rows_on_slide(of));
         std::vector<std::string> remarks = charts.empty() ? std::vector<std::string>{} : chart_remarks(in_, of);
+        const std::size_t shown = slide.cards.empty() ? rows_on_slide(of) : slide.cards.size();
+        if (std::string omitted = omitted_responses_text(in_, of, shown); !omitted.empty())
+            remarks.push_back(std::move(omitted));
         for (const std::string& note : slide.notes) remarks.push_back(shortened(note, note_length_max));
         std::string sentences;
         for (const std::string& remark : remarks)
             sentences.append(sentences.empty() ? "" : sentences.ends_with('.') ? " " : ". ").append(remark);
         if (charts.empty()) return add(texts(title, {outcome_text(in_, of), sentences}, facts), content_links());
         const std::vector lead{headline_text(in_, of), sentences};
+        if (!slide.cards.empty()) return add_cards(texts(title, lead, facts), slide.cards);
         const result_chart& first = charts.front();
         ooxml::chart_style style = chart_style(16);
         if (ooxml::chart_height_mm(first.is, first.categories.size(), first.label_length, style) > slide_content.height)
@@ -124,6 +129,27 @@ public:
     }
 
 private:
+    // All cards of a vote have one type size. They continue on further slides.
+    void add_cards(const std::string& heading, std::span<const std::string> cards) {
+        constexpr std::int64_t gap = 4, columns = 3, rows = 4, on_slide = columns * rows;
+        constexpr std::int64_t width = (slide_content.width + gap) / columns - gap;
+        constexpr std::int64_t height = (slide_content.height + gap) / rows - gap;
+        int points = 18;
+        for (const std::string& text : cards)
+            points = pptx::fitting_points({text}, {0, 0, width - 4, height - 2}, points);
+        const std::string size = " sz=\"" + std::to_string(100 * points) + "\"";
+        std::string shapes;
+        for (std::int64_t i = 0; const std::string& text : cards) {
+            const std::int64_t place = i % on_slide, column = is_rtl_ ? columns - 1 - i % columns : i % columns;
+            shapes += panel(10 + place, "Answer",
+                {slide_content.x + column * (width + gap), slide_content.y + place / columns * (height + gap), width,
+                    height},
+                paragraph(text, size));
+            if (++i % on_slide == 0 || i == std::ssize(cards))
+                add(heading + std::exchange(shapes, {}), content_links());
+        }
+    }
+
     // A vote that adopted nothing must not look like a success, whatever its longest bar. A poll has no headline.
     std::string headline_colour(const decision& of) const {
         if (of.decided.is == verdict::kind::opinion) return {};
@@ -205,12 +231,17 @@ private:
                 "• " + isolated(shortened(text, point_length_max)) + (count.empty() ? "" : " (" + count + ")"));
         if (field.cards.size() > points_in_quadrant)
             lines.push_back(in_(words::and_more, in_.number(field.cards.size() - points_in_quadrant)));
+        return panel(
+            id, field.id, place, fitted(lines, {place.x, place.y, place.width - 4, place.height - 4}, 20, accent_));
+    }
+
+    static std::string panel(
+        std::int64_t id, const std::string& name, const pptx::box& place, const std::string& paragraphs) {
         return fmt::format(
             R"(<p:sp><p:nvSpPr><p:cNvPr id="{id}" name="{name}"/><p:cNvSpPr txBox="1"/><p:nvPr/></p:nvSpPr><p:spPr><a:xfrm>{place}</a:xfrm>)"
             R"(<a:prstGeom prst="rect"><a:avLst/></a:prstGeom><a:solidFill><a:schemeClr val="bg2"/></a:solidFill></p:spPr>)"
             R"(<p:txBody><a:bodyPr wrap="square" lIns="144000" rIns="144000" tIns="72000"><a:noAutofit/></a:bodyPr>{text}</p:txBody></p:sp>)",
-            "id"_a = id, "name"_a = field.id, "place"_a = pptx::placed(place),
-            "text"_a = fitted(lines, {place.x, place.y, place.width - 4, place.height - 4}, 20, accent_));
+            "id"_a = id, "name"_a = name, "place"_a = pptx::placed(place), "text"_a = paragraphs);
     }
 
     static std::string frame(
