@@ -18,6 +18,7 @@ const outdated = { title: { fr: 'Ancien titre' } };
 const originals = { title: 'en' };
 const texts = { title: text('Title'), note: text('Note'), speaker_note: text('Speaker'), outdated, originals };
 const line = (id) => [{ id, text: text(id) }];
+const prompt = { id: 's', text: text('What do we do well?'), prompt: true };
 const counted = { secrecy: 'named', results: 'hidden' };
 
 /** Nothing has its default value, so a field that is dropped shows. */
@@ -41,11 +42,12 @@ const workshop = {
     {
       id: 'board',
       kind: 'swot',
+      role: 'swot',
       ...texts,
-      lines: { strengths: line('s'), weaknesses: line('w'), opportunities: line('o'), threats: line('t') },
+      lines: { strengths: [prompt], weaknesses: line('w'), opportunities: line('o'), threats: line('t') },
     },
     { id: 'ideas', kind: 'vote', title: 'Ideas', method: 'words', as: 'cards', ...counted },
-    poll('motion', { ...counted, options: [...line('no'), ...line('yes')], in_favour: 'yes' }),
+    poll('motion', { ...counted, role: 'motion', options: [...line('no'), ...line('yes')], in_favour: 'yes' }),
     poll('choice', {
       ...texts,
       options: [{ id: 'a', text: text('A'), detail: text('Detail'), image, answers: ['w'] }, ...line('b')],
@@ -74,11 +76,11 @@ test('the sample agendas use every field of the schema', () => {
     branding: [branding],
     image: [image],
     ...Object.fromEntries(['slide', 'swot', 'vote'].map((kind) => [kind, items.filter((one) => one.kind === kind)])),
-    swot_line: line('s'),
+    swot_line: [prompt],
     option: items.at(-1).options,
   };
   // Sawt sets these itself, and a copy leaves them out on purpose.
-  const not_copied = ['rehearsal_of', 'from', 'runoff_of', 'based_on', 'translations', 'previous'];
+  const not_copied = ['rehearsal_of', 'from', 'runoff_of', 'based_on', 'translations', 'previous', 'head_count'];
   for (const [name, all] of Object.entries(examples)) {
     const fields = Object.keys((schema.definitions[name] ?? schema).properties);
     const unused = fields.filter((field) => !not_copied.includes(field) && !all.some((one) => field in one));
@@ -97,6 +99,7 @@ for (const [name, agenda] of Object.entries({ workshop, survey }))
       (await call(original, 'roster', { edition: 0, rows: [{ card: 2, name: 'Sample name' }] })).status,
       200,
     );
+    await (await facilitator(t, running)).act('agenda', { what: { head_count: 45 } });
     const admitted = async () => [await readJson(original, 'cards'), await readJson(original, 'roster')];
     const before = await admitted();
 
