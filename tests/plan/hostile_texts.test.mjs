@@ -8,7 +8,7 @@ import { readCsv } from '../browser/room/recount.mjs';
 import { agendaOf, poll } from '../support/agenda.mjs';
 import { need } from '../support/packages.mjs';
 import { hostile, StrategyDay } from './strategy_day.mjs';
-import { chartsOf, unzipped } from './word_file.mjs';
+import { chartsOf, slidesOf, unzipped } from './word_file.mjs';
 
 const TURNS = /[\u202A-\u202E]/u;
 const escaped = (text) => text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
@@ -38,7 +38,9 @@ test('hostile texts stay texts on the page, in the report, the Word file, the sl
     for (const text of String(content).split(/<\/(?:w:p|a:p|c:v|is)>/))
       assert.equal(text.split(/[\u202A\u202B]/u).length, text.split('\u202C').length, `${name}: ${text.slice(-200)}`);
   }
-  assert.ok(chartsOf(slides, 'ppt').some(({ stored }) => stored.some(([label]) => label === hostile.markup)));
+  assert.ok(slidesOf(slides).some(({ texts }) => texts.some((text) => text.startsWith(hostile.markup))));
+  const charts = [...chartsOf(slides, 'ppt'), ...chartsOf(word, 'word')];
+  assert.ok(charts.some(({ stored }) => stored.some(([label]) => label.includes(hostile.markup))));
   assert.ok(word.get('word/document.xml').toString().includes(asXml(hostile.markup)));
 
   const sheets = unzipped(await day.file('log.xlsx?lang=ar'));

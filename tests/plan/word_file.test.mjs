@@ -358,6 +358,14 @@ function slidesHold(files, plan, lang) {
     const { texts, has_chart } = slides.shift();
     assert.equal(texts[0], headings[vote.id] ?? log.pick(vote.title));
     assert.ok(texts.at(-1).includes(vote.check));
+    if (vote.as === 'cards' && vote.ballots > 0) {
+      const cards = texts.slice(1, -1);
+      while (slides[0]?.texts.at(-1).includes(vote.check)) cards.push(...slides.shift().texts.slice(1, -1));
+      const expected = [...log.bars(vote)].map(([text, count]) => (count > 1 ? `${text} (${number(count)})` : text));
+      assert.deepEqual(cards.sort(), expected.sort());
+      saysOnly([texts[0], texts.at(-1)], log.vote(vote));
+      continue;
+    }
     saysOnly(texts, log.vote(vote), vote.ballots === 0 && '0');
     assert.equal(has_chart, vote.ballots > 0);
     if (!has_chart) continue;
@@ -411,7 +419,7 @@ test('a whole day: every word and number of the Word file and the slides is in t
     ['word/document.xml', 'Nobody tests leather', 'Cheap imports'],
     ['word/document.xml', checkOf('first'), checkOf('helpers')],
     ['word/charts/chart1.xml', '<c:v>9<', '<c:v>8<'],
-    ['ppt/charts/chart2.xml', '<c:v>9<', '<c:v>8<'],
+    ['ppt/charts/chart1.xml', '<c:v>9<', '<c:v>8<'],
     ['ppt/slides/slide6.xml', '5 of 5', '4 of 5'],
     ['ppt/slides/slide9.xml', '39%', '40%'],
   ];

@@ -91,7 +91,7 @@ public:
             sentences.append(sentences.empty() ? "" : sentences.ends_with('.') ? " " : ". ").append(remark);
         if (charts.empty()) return add(texts(title, {outcome_text(in_, of), sentences}, facts), content_links());
         const std::vector lead{headline_text(in_, of), sentences};
-        if (!slide.cards.empty()) return add_cards(texts(title, lead, facts), slide.cards);
+        if (!slide.cards.empty()) return add_cards(texts(title, lead, ""), slide.cards, facts);
         const result_chart& first = charts.front();
         ooxml::chart_style style = chart_style(16);
         if (ooxml::chart_height_mm(first.is, first.categories.size(), first.label_length, style) > slide_content.height)
@@ -130,7 +130,7 @@ public:
 
 private:
     // All cards of a vote have one type size. They continue on further slides.
-    void add_cards(const std::string& heading, std::span<const std::string> cards) {
+    void add_cards(const std::string& heading, std::span<const std::string> cards, const std::string& note) {
         constexpr std::int64_t gap = 4, columns = 3, rows = 4, on_slide = columns * rows;
         constexpr std::int64_t width = (slide_content.width + gap) / columns - gap;
         constexpr std::int64_t height = (slide_content.height + gap) / rows - gap;
@@ -146,7 +146,7 @@ private:
                     height},
                 paragraph(text, size));
             if (++i % on_slide == 0 || i == std::ssize(cards))
-                add(heading + std::exchange(shapes, {}), content_links());
+                add(heading + std::exchange(shapes, {}) + note_shape(note), content_links());
         }
     }
 
@@ -216,12 +216,14 @@ private:
         if (const std::string body = fitted(lead, pptx::body_box, headline_colour.empty() ? 16 : 26, headline_colour);
             !body.empty())
             xml += pptx::placeholder(3, "body", body);
-        if (note.empty()) return xml;
-        return xml +
-            fmt::format(
-                R"(<p:sp><p:nvSpPr><p:cNvPr id="4" name="Note"/><p:cNvSpPr txBox="1"/><p:nvPr/></p:nvSpPr><p:spPr><a:xfrm>{place}</a:xfrm>)"
-                R"(<a:prstGeom prst="rect"><a:avLst/></a:prstGeom></p:spPr><p:txBody><a:bodyPr wrap="square"/>{text}</p:txBody></p:sp>)",
-                "place"_a = pptx::placed(slide_note), "text"_a = paragraph(note, R"( sz="1200")"));
+        return note.empty() ? xml : xml + note_shape(note);
+    }
+
+    std::string note_shape(const std::string& note) const {
+        return fmt::format(
+            R"(<p:sp><p:nvSpPr><p:cNvPr id="4" name="Note"/><p:cNvSpPr txBox="1"/><p:nvPr/></p:nvSpPr><p:spPr><a:xfrm>{place}</a:xfrm>)"
+            R"(<a:prstGeom prst="rect"><a:avLst/></a:prstGeom></p:spPr><p:txBody><a:bodyPr wrap="square"/>{text}</p:txBody></p:sp>)",
+            "place"_a = pptx::placed(slide_note), "text"_a = paragraph(note, R"( sz="1200")"));
     }
 
     std::string quadrant(std::int64_t id, const category_board::field& field, const pptx::box& place) const {
