@@ -96,7 +96,7 @@ const routesOfWorkshop = {
   unarchive: large,
   ...getOnly('attendance.xlsx', 'images/HASH', 'cards', 'results', 'round', 'checkpoint', 'proof', 'consistency'),
   ...getOnly('ballots', 'export-progress', 'log.jsonl', 'log.csv', 'log.xlsx', 'report.html', 'plan.docx'),
-  ...getOnly('slides.pptx', 'hand-over.zip', 'comparison.json', 'revealed'),
+  ...getOnly('minutes.docx', 'strategy.docx', 'slides.pptx', 'hand-over.zip', 'comparison.json', 'revealed'),
 };
 const otherRoutes = {
   '/api/workshops': [agendaOf([], { title: marks(4000) }), { copy: marks(BODY), id: newId() }],
