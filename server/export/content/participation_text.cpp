@@ -14,7 +14,7 @@ std::string attendance_figure(const voice& in, const workshop_attendance& attend
 }
 
 std::string attendance_sentences(const voice& in, const workshop_attendance& attendance, utc_seconds day) {
-    const std::string met = in(words::summary_met, rational(attendance.people), in.date(day));
+    std::string met = in(words::summary_met, rational(attendance.people), in.date(day));
     if (attendance.basis == attendance_basis::cards || attendance.basis == attendance_basis::head_count) return met;
     const bool has_hands = attendance.basis == attendance_basis::devices_and_hands;
     return met + " " + std::string(in(has_hands ? words::summary_by_hands : words::summary_by_device));

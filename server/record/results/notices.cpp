@@ -45,6 +45,12 @@ std::vector<replaced_wording> replaced_wordings(const amendment& edit, const std
     return all;
 }
 
+const kinds::kind& kind_of(const replaced_wording& one, bool changes_meaning) {
+    if (changes_meaning) return kinds::earlier_wording;
+    if (differs_only_in_spelling(one.before, one.after)) return kinds::spelling;
+    return one.is_translation ? kinds::earlier_translation : kinds::earlier_wording;
+}
+
 bool changes_translation(const amendment& edit, std::string_view first_language) {
     const auto& old = edit.before.by_language;
     return edit.after.by_language.size() > 1 &&
@@ -147,15 +153,13 @@ private:
         std::set<std::string> translated;
         for (const amendment& edit : it_.amended) {
             if (edit.round < round_.number) continue;
-            for (auto& [before, after, is_translation] : replaced_wordings(edit, state_.plan().languages.front())) {
-                const bool is_spelling = differs_only_in_spelling(before, after);
-                const bool is_correction = !edit.changes_meaning && (is_spelling || is_translation);
-                const kinds::kind& correction = is_spelling ? kinds::spelling : kinds::earlier_translation;
-                is_reworded = is_reworded || !is_correction;
-                is_retranslated = is_retranslated || (is_correction && !is_spelling);
-                add(is_correction ? correction : kinds::earlier_wording,
+            for (replaced_wording& one : replaced_wordings(edit, state_.plan().languages.front())) {
+                const kinds::kind& kind = kind_of(one, edit.changes_meaning);
+                is_reworded = is_reworded || &kind == &kinds::earlier_wording;
+                is_retranslated = is_retranslated || &kind == &kinds::earlier_translation;
+                add(kind,
                     {{"n", edit.round == round_.number ? edit.ballots : round_.ballots_kept()},
-                        {"a", quotation{std::move(before)}}, {"b", quotation{std::move(after)}}},
+                        {"a", quotation{std::move(one.before)}}, {"b", quotation{std::move(one.after)}}},
                     edit.option);
             }
             if (changes_translation(edit, state_.plan().languages.front())) translated.insert(edit.option);

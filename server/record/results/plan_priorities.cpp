@@ -33,10 +33,8 @@ bool was_made_from(const workshop& state, const item& later, const item& earlier
     });
 }
 
-}  // namespace
-
-std::vector<held_vote> priority_votes(const workshop& state, const round_filter& admits) {
-    // The stated ones, latest first, and those that only look like votes on priorities.
+// The basis of the working groups, or else the likeliest vote without a role. Then the stated ones, latest first.
+std::vector<const item_state*> votes_by_precedence(const workshop& state, const round_filter& admits) {
     std::vector<const item_state*> wanted;
     std::vector<legacy::priorities_candidate> unrecorded;
     bool has_recorded = false;
@@ -53,9 +51,14 @@ std::vector<held_vote> priority_votes(const workshop& state, const round_filter&
     const item_state* first = basis_of_working_groups(state);
     if (first == nullptr && !has_recorded) first = legacy::likeliest_priorities(unrecorded);
     if (first != nullptr) wanted.insert(wanted.begin(), first);
+    return wanted;
+}
 
+}  // namespace
+
+std::vector<held_vote> priority_votes(const workshop& state, const round_filter& admits) {
     std::vector<const item_state*> kept;
-    for (const item_state* vote : wanted)
+    for (const item_state* vote : votes_by_precedence(state, admits))
         if (std::none_of(kept.begin(), kept.end(), [&](const item_state* other) {
                 return other == vote || was_made_from(state, other->plan, vote->plan) ||
                     was_made_from(state, vote->plan, other->plan);

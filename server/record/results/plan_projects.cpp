@@ -171,25 +171,31 @@ private:
         return place->second;
     }
 
+    // The index of the vote's first option that is one of `sources`, or was made from one.
+    std::optional<std::uint32_t> place_in(const item& vote, const std::vector<ballot_option>& sources) const {
+        for (std::uint32_t place = 0; place < vote.options.size(); ++place) {
+            const option& one = vote.options[place];
+            const bool is_linked = std::any_of(sources.begin(), sources.end(), [&](const ballot_option& source) {
+                return source.one == &one || grew_from(state_, one, source.vote->plan.id, source.one->id);
+            });
+            if (is_linked) return place;
+        }
+        return std::nullopt;
+    }
+
     plan_project with_votes(plan_project project, const std::vector<ballot_option>& sources, bool as_worded) {
         std::vector<std::pair<const held_vote*, std::uint32_t>> budgets;
-        for (const item_state* vote : votes_)
-            for (std::uint32_t place = 0; place < vote->plan.options.size(); ++place) {
-                const option& one = vote->plan.options[place];
-                const bool is_linked = std::any_of(sources.begin(), sources.end(), [&](const ballot_option& source) {
-                    return source.one == &one || grew_from(state_, one, source.vote->plan.id, source.one->id);
-                });
-                if (!is_linked) continue;
-                if (const auto& result = result_of(*vote)) {
-                    const item_role role = role_of(state_, *vote);
-                    if (role == item_role::volunteers) take_volunteers(project, *result, place);
-                    if (role == item_role::projects || role == item_role::funding)
-                        take_selection(project, *result, place, as_worded);
-                    if (role == item_role::funding && !result->decided.options.empty())
-                        budgets.emplace_back(&*result, place);
-                }
-                break;
-            }
+        for (const item_state* vote : votes_) {
+            const auto place = place_in(vote->plan, sources);
+            if (!place) continue;
+            const auto& result = result_of(*vote);
+            if (!result) continue;
+            const item_role role = role_of(state_, *vote);
+            if (role == item_role::volunteers) take_volunteers(project, *result, *place);
+            if (role == item_role::projects || role == item_role::funding)
+                take_selection(project, *result, *place, as_worded);
+            if (role == item_role::funding && !result->decided.options.empty()) budgets.emplace_back(&*result, *place);
+        }
         if (budgets.empty()) return project;
         project.is_chosen = false;
         for (const auto& [vote, place] : budgets)

@@ -168,6 +168,16 @@ void forget_missing_options(json& file, const char* member) {
     if (!kept.empty()) file[member] = std::move(kept);
 }
 
+// Call after write_options(): a motion needs both of its options.
+void write_purpose(const item& one, json& file) {
+    if (one.decides) file["decides"] = *one.decides;
+    const bool keeps_options = file.contains("options") && file["options"].size() == one.options.size();
+    if (!one.in_favour.empty() && (!one.is_implied_motion || one.role) && keeps_options)
+        file["in_favour"] = one.in_favour;
+    if (one.role && (one.role != item_role::motion || keeps_options)) file["role"] = to_text(*one.role);
+    if (one.priorities) file["priorities"] = *one.priorities;
+}
+
 json item_json(const workshop& of, const item& one, agenda_copy as) {
     json file{{"id", one.id}, {"kind", "slide"}, {"title", to_json(one.title)}};
     if (!one.note.empty()) file["note"] = to_json(one.note);
@@ -185,12 +195,7 @@ json item_json(const workshop& of, const item& one, agenda_copy as) {
     write_options(of, one, as, file);
     if (one.as_cards) file["as"] = "cards";
     if (one.batch) file["batch"] = *one.batch;
-    if (one.decides) file["decides"] = *one.decides;
-    const bool keeps_options = file.contains("options") && file["options"].size() == one.options.size();
-    if (!one.in_favour.empty() && (!one.is_implied_motion || one.role) && keeps_options)
-        file["in_favour"] = one.in_favour;
-    if (one.role && (one.role != item_role::motion || keeps_options)) file["role"] = to_text(*one.role);
-    if (one.priorities) file["priorities"] = *one.priorities;
+    write_purpose(one, file);
     if (!one.chart.empty()) file["chart"] = one.chart;
     if (one.shuffle) file["shuffle"] = true;
     if (one.seconds) file["seconds"] = *one.seconds;
