@@ -42,6 +42,7 @@ struct option {
     std::vector<std::string> answers{};  // ids of SWOT lines this option answers
     std::vector<option_source> from{};
     std::optional<picture_ref> image{};
+    std::string objective{};  // in a vote on funding: the id of the priority that this project serves
 };
 
 struct swot_line {

@@ -35,9 +35,9 @@ struct plan_budget {
 
 // The sheet of one project. Answers that nobody gave are "".
 struct plan_project {
-    std::string item;  // the vote in which tables wrote
-    std::string id;    // "3-1": the first project of table 3
-    std::string table;
+    std::string item;   // the vote in which tables wrote
+    std::string id;     // "3-1": the first project of table 3
+    std::string table;  // "" for an option of a budget vote, which no working group wrote; `item` and `id` then name it
     std::string what, lead, with, step, by, sign;
     std::optional<cost_band> cost;
     bool is_void = false;

@@ -44,7 +44,7 @@ void add_project_rows(
     const local_text text = of.with_translations(objective.text);
     for (const plan_project& one : objective.projects) {
         const auto round = of.find(one.item, one.round);
-        if (one.is_void || !round || round->status() != item_status::closed) continue;
+        if (one.is_void || one.table.empty() || !round || round->status() != item_status::closed) continue;
         json row = project_row(of, one, money);
         row["objective"] = std::string(text.in(""));
         for (const auto& [lang, words] : text.by_language)

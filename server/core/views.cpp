@@ -56,6 +56,7 @@ json options_view(const visible_item& vote) {
         json o{{"id", one.id}, {"text", to_json(one.text)}};
         if (!one.detail.empty()) o["detail"] = to_json(one.detail);
         if (!one.answers.empty()) o["answers"] = one.answers;
+        if (!one.objective.empty()) o["objective"] = one.objective;
         if (one.image) o["image"] = to_json(*one.image);
         for (const option_source& from : one.from)
             o["from"].push_back({{"item", from.item}, {"round", from.round}, {"options", from.options}});

@@ -118,7 +118,8 @@ std::vector<visible_option> visible_item::options() const {
     std::vector<visible_option> all;
     all.reserve(item_->plan.options.size());
     for (const option& one : item_->plan.options)
-        all.push_back({one.id, one.text, one.detail, one.answers, one.image, visible_sources(*state_, one, who_)});
+        all.push_back(
+            {one.id, one.text, one.detail, one.answers, one.image, visible_sources(*state_, one, who_), one.objective});
     return all;
 }
 

@@ -55,6 +55,7 @@ struct visible_option {
     const std::vector<std::string>& answers;
     const std::optional<picture_ref>& image;
     std::vector<option_source> from;  // only results that the reader has seen, without hidden responses
+    const std::string& objective;
 };
 
 // The ranks that a vote's options had at the group's last workshop. An option is recognised by its wording.

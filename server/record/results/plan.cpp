@@ -122,13 +122,14 @@ void add_totals(strategy_plan& plan) {
 class planner {
 public:
     planner(const workshop& of, const round_filter& admits)
-        : of_(of), admits_(admits), tables_(working_tables(of, admits)) {}
+        : of_(of), admits_(admits), tables_(working_tables(of, admits)), budgeted_(budget_projects(of, admits)) {}
 
     strategy_plan make() {
         const std::vector<held_vote> votes = priority_votes(of_, admits_);
         if (!votes.empty()) describe(votes.front());
         for (const held_vote& vote : votes) add_adopted(vote);
         add_themes();
+        add_funded_priorities();
         for_each_priority(plan_, [&](plan_objective& priority) {
             chosen_first(priority.projects);
             for (const plan_project& one : priority.projects)
@@ -203,7 +204,22 @@ private:
         for (const option_source& from : one.from) objective.ideas += from.options.size();
         for (const working_table& table : tables_)
             if (grew_from(of_, *table.theme, vote.it->plan.id, id)) take_projects(objective, table);
+        for (const working_table& project : budgeted_)
+            if (project.theme->id == id && !taken_.contains(&project)) take_projects(objective, project);
         plan_.objectives.push_back(std::move(objective));
+    }
+
+    // As with a working group's theme, a priority whose project was funded is an objective even if no vote adopted it.
+    void add_funded_priorities() {
+        for (const working_table& funded : budgeted_) {
+            if (taken_.contains(&funded) || !funded.projects.front().is_chosen) continue;
+            plan_objective& made = plan_.objectives.emplace_back();
+            made.option = funded.theme->id;
+            made.text = funded.theme->text;
+            made.answers = answered_lines(of_, *funded.theme);
+            for (const working_table& project : budgeted_)
+                if (project.theme == funded.theme) take_projects(made, project);
+        }
     }
 
     // A theme that was given by hand or came from a poll was adopted by no vote, and yet the room works on it. A
@@ -327,7 +343,7 @@ private:
         for (const plan_objective& objective : plan_.objectives)
             if (objective.projects.empty() && objective.annulled.empty()) leave(kind::no_project, objective.text);
         each_project([&](const plan_project& one) {
-            if (!one.is_planned) return;
+            if (!one.is_planned || one.table.empty()) return;
             if (one.lead.empty()) leave(kind::no_lead, name_of(one));
             if (one.by.empty()) leave(kind::no_date, name_of(one));
             if (!one.cost && asks_cost(one)) leave(kind::no_cost, name_of(one));
@@ -373,7 +389,7 @@ private:
 
     const workshop& of_;
     const round_filter& admits_;
-    const std::vector<working_table> tables_;
+    const std::vector<working_table> tables_, budgeted_;
     std::set<const working_table*> taken_;  // tables that belong to an objective
     strategy_plan plan_;
 };

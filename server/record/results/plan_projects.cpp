@@ -250,7 +250,47 @@ private:
     std::map<const item_state*, std::optional<held_vote>> results_;
 };
 
+const option* priority_named(const workshop& of, const std::string& id) {
+    const option* found = nullptr;  // of a long list and a short one, the later
+    for (const auto& it : of.items())
+        for (const option& one : it->plan.options)
+            if (one.id == id && role_of(of, *it) == item_role::priorities) found = &one;
+    return found;
+}
+
+plan_project budget_project(const workshop& of, const held_vote& vote, std::uint32_t place) {
+    const option& one = vote.it->plan.options[place];
+    const json params = json::parse(vote.it->plan.params);
+    const rational amount = read_rational(params.at("costs").at(one.id)).value_or(0);
+    plan_project project;
+    project.item = vote.it->plan.id;
+    project.id = one.id;
+    project.round = vote.round->number;
+    project.what = one.text.in(of.plan().languages.empty() ? "" : of.plan().languages.front());
+    for (const auto& [language, text] : one.text.by_language)
+        if (!language.empty()) project.translations["what"].emplace(language, text);
+    project.cost = cost_band{amount, amount};
+    project.is_chosen = vote.decided.adopts(one.id);
+    project.votes = supporters(vote, place);
+    project.funding = plan_amount{project.is_chosen ? amount : rational(0), params.value("money", std::string())};
+    return project;
+}
+
 }  // namespace
+
+std::vector<working_table> budget_projects(const workshop& of, const round_filter& admits) {
+    std::vector<working_table> all;
+    for (const auto& it : of.items()) {
+        const std::vector<option>& options = it->plan.options;
+        if (std::all_of(options.begin(), options.end(), [](const option& one) { return one.objective.empty(); }))
+            continue;
+        const auto vote = role_of(of, *it) == item_role::funding ? held(of, *it, admits) : std::nullopt;
+        for (std::uint32_t place = 0; vote && place < options.size(); ++place)
+            if (const option* priority = priority_named(of, options[place].objective))
+                all.push_back({priority, {budget_project(of, *vote, place)}});
+    }
+    return all;
+}
 
 const vote_round* official_round(const item_state& it, const round_filter& admits) {
     const vote_round* official = it.standing();

@@ -36,6 +36,9 @@ struct working_table {
     std::vector<plan_project> projects;
 };
 
+// The options of funding votes that name a priority as their objective, with that priority as their theme.
+std::vector<working_table> budget_projects(const workshop& of, const round_filter& admits);
+
 // Includes tables that are still writing, so that a plan can be printed at any time.
 std::vector<working_table> working_tables(const workshop& of, const round_filter& admits);
 

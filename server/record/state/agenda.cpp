@@ -133,7 +133,7 @@ std::vector<option> options(const node& list) {
     std::size_t sources_so_far = 0;
     for (std::size_t i = 0; i < list.is_list(options_max).value.size(); ++i) {
         const node from = list.element(i);
-        from.is_object_of({"id", "text", "detail", "answers", "from", "image"});
+        from.is_object_of({"id", "text", "detail", "answers", "from", "image", "objective"});
         option one{from.at("id").id(), text(from.at("text")), text_or_empty(from.maybe("detail"))};
         take_id(taken, from, one.id);
         if (const auto answers = from.maybe("answers"))
@@ -141,6 +141,7 @@ std::vector<option> options(const node& list) {
                 one.answers.push_back(answers->element(k).id());
         if (const auto before = from.maybe("from")) one.from = sources(*before, sources_so_far);
         if (const auto image = from.maybe("image")) one.image = read_picture(*image);
+        if (const auto objective = from.maybe("objective")) one.objective = objective->id();
         all.push_back(std::move(one));
     }
     return all;

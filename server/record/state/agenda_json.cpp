@@ -42,6 +42,7 @@ json option_json(const option& one, agenda_copy as) {
     if (!one.detail.empty()) file["detail"] = to_json(one.detail);
     if (!one.answers.empty() && as != agenda_copy::another_group) file["answers"] = one.answers;
     if (one.image) file["image"] = to_json(*one.image);
+    if (!one.objective.empty()) file["objective"] = one.objective;
     return file;
 }
 

@@ -75,6 +75,9 @@ bool needs_version_7(const nlohmann::json& item) {
     const auto has_prompt = [](const nlohmann::json& lines) {
         return std::any_of(lines.begin(), lines.end(), [](const auto& line) { return line.contains("prompt"); });
     };
+    const auto names_objective = [](const nlohmann::json& one) { return one.contains("objective"); };
+    if (const auto options = item.find("options"); options != item.end())
+        if (std::any_of(options->begin(), options->end(), names_objective)) return true;
     const auto board = item.find("lines");
     return item.contains("role") || (board != item.end() && std::any_of(board->begin(), board->end(), has_prompt));
 }
