@@ -17,6 +17,10 @@ vote_purpose purpose_of(const item& vote);
 // the votes around it.
 bool sets_priorities(const item& vote);
 
+// Whether screens and documents print the vote's check code. An anonymous poll has its code only where a log is
+// verified.
+bool shows_check_code(const item& vote);
+
 // Whether outputs mark the option as adopted. The option against a motion never is, even if the decision lists it.
 bool is_shown_as_adopted(const item& vote, const verdict& decided, std::string_view option);
 

@@ -238,6 +238,8 @@ boost::system::result<platform::file> make_illustrated(
     const entry_pass& entries, download_format format, const download_terms& on) {
     auto told = minutes_with_images(entries);
     if (!told) return told.error();
+    if (format == download_format::slides || format == download_format::hand_over)
+        if (const auto failed = add_slide_images(entries.from, *told)) return failed;
     if (on.as_adopted) exporting::omit_progress(told->strategy);
     if (is_office_document(format)) return make_document(*told, format, on.language);
     if (format == download_format::hand_over) return make_hand_over(entries, *told, on.signer);

@@ -13,6 +13,9 @@ constexpr std::size_t embedded_bytes_max = 16'000'000;
 // A logo prints better in its full size, but a photograph used as one would add too much to every document.
 constexpr std::size_t full_logo_bytes_max = 150'000;
 
+// Beyond this, slides get the small size of their images.
+constexpr std::size_t slide_images_bytes_max = 48'000'000;
+
 // "" if it is missing or damaged.
 boost::system::result<std::string> usable_image(
     const log::blob_store& from, const std::string& code, const std::string& hash) {
@@ -53,6 +56,20 @@ boost::system::result<exporting::image_files> read_embedded_images(
         files[hash] = *std::move(bytes);
     }
     return files;
+}
+
+boost::system::error_code add_slide_images(const log::blob_store& from, exporting::minutes& told) {
+    std::size_t room = slide_images_bytes_max;
+    for (const item& slide : told.items) {
+        if (!slide.image || told.images.contains(slide.image->full)) continue;
+        auto bytes = usable_image(from, told.code, slide.image->full);
+        const bool is_full = bytes && !bytes->empty() && bytes->size() <= room;
+        if (bytes && !is_full) bytes = usable_image(from, told.code, slide.image->small);
+        if (!bytes) return bytes.error();
+        if (is_full) room -= bytes->size();
+        if (!bytes->empty()) told.images[is_full ? slide.image->full : slide.image->small] = *std::move(bytes);
+    }
+    return {};
 }
 
 boost::system::result<std::vector<std::string>> images_in_log(

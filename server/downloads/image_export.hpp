@@ -20,4 +20,7 @@ boost::system::result<std::vector<std::string>> images_in_log(
 boost::system::error_code add_images(const log::blob_store& from, const std::string& code,
     const std::vector<std::string>& hashes, const std::string& folder, zip_archive& to);
 
+// Adds the images of the presenter's slides to `told.images`.
+boost::system::error_code add_slide_images(const log::blob_store& from, exporting::minutes& told);
+
 }  // namespace sawt::hall

@@ -123,9 +123,9 @@ std::string voter_label(const voice& in, const std::string& name, std::uint32_t 
     return name.empty() && card != 0 ? in(words::report_card_number, in.digits(std::to_string(card))) : name;
 }
 
-std::string_view method_name(const voice& in, std::string_view method) {
-    const auto name = find_word("name_" + std::string(method));
-    return name ? in(*name) : method;
+std::string_view method_name(const voice& in, const item& vote) {
+    const auto name = find_word("name_" + (vote.as_cards ? "open_answers" : vote.method));
+    return name ? in(*name) : std::string_view(vote.method);
 }
 
 std::string_view status_name(const voice& in, item_status status) {

@@ -100,7 +100,7 @@ std::string group_name(const voice& in, const agenda& of, std::string_view id);
 // The name, or else "Card 7".
 std::string voter_label(const voice& in, const std::string& name, std::uint32_t card);
 
-std::string_view method_name(const voice& in, std::string_view method);
+std::string_view method_name(const voice& in, const item& vote);
 std::string_view status_name(const voice& in, item_status status);
 std::string_view secrecy_name(const voice& in, secrecy how);
 std::string_view deed_name(const voice& in, deed what);

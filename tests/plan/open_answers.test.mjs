@@ -25,10 +25,16 @@ test('the slides have every open answer once, the most frequent first', async (t
   assert.doesNotMatch(slides, /most frequent responses/u);
 });
 
-test('a chart of the most frequent responses says how many it has', async (t) => {
-  for (const text of await documentsOf(t, {})) {
-    const bars = /\[chart: (.*)\]/u.exec(text)[1].split(' · ').length;
-    assert.ok(bars < ANSWERS.length);
-    assert.match(text, new RegExp(`most frequent responses are shown: ${bars} of ${ANSWERS.length}\\.`, 'u'));
-  }
+test('the minutes list every open answer', async (t) => {
+  const [, word] = await documentsOf(t, { as: 'cards' });
+  assert.deepEqual(word.match(/^Ask colleague.*/gmu), [`${ANSWERS.at(-1)} (2)`, ...ANSWERS.slice(0, -1)]);
+});
+
+test('a cloud that is too full says how many responses it has, and the minutes list the rest', async (t) => {
+  const [slides, word] = await documentsOf(t, {}),
+    shown = ANSWERS.filter((text) => slides.includes(text)).length;
+  assert.ok(shown > 0 && shown < ANSWERS.length && !slides.includes('[chart'));
+  assert.match(slides, new RegExp(`most frequent responses are shown: ${shown} of ${ANSWERS.length}\\.`, 'u'));
+  assert.match(word, /most frequent responses are shown: 20 of 25\./u);
+  for (const text of ANSWERS) assert.ok(word.includes(text), text);
 });

@@ -2,6 +2,7 @@
 
 #include "server/export/content/sheet_text.hpp"
 #include "server/export/words.hpp"
+#include "server/export/html.hpp"
 
 #include <sawt/categories.hpp>
 
@@ -17,6 +18,16 @@ namespace {
 std::size_t board_columns(std::size_t categories) { return categories == 2 || categories == 4 ? 2 : 3; }
 
 }  // namespace
+
+std::vector<std::string> written_responses(const voice& in, const decision& of) {
+    std::vector<std::string> lines;
+    if (!of.has_result() || of.chart.layout.kind != chart_kind::terms) return lines;
+    for (const idea_stack& stack : stacks_of(of)) {
+        const std::string text = isolated(label_of(in, of, stack.texts.front()));
+        lines.push_back(stack.ideas == 1 ? text : text + " (" + in.number(stack.ideas) + ")");
+    }
+    return lines;
+}
 
 bool is_in_category(const decision& of, std::string_view term, const std::string& id) {
     const nlohmann::json& ids = at(of.result, {"categories", term});

@@ -18,6 +18,9 @@ struct idea_stack {
 // Of a round of written responses that has a result. The most frequent come first.
 std::vector<idea_stack> stacks_of(const decision& of);
 
+// Each of those as one line, with its count if it was written more than once. Empty for any other kind of result.
+std::vector<std::string> written_responses(const voice& in, const decision& of);
+
 bool is_in_category(const decision& of, std::string_view term, const std::string& id);
 
 struct category_board {

@@ -134,7 +134,7 @@ void mark_points(const voice& in, const decision& of, std::span<const chart_row>
 }  // namespace
 
 std::string result_facts(const voice& in, const decision& of) {
-    std::vector<std::string> facts{std::string(method_name(in, of.plan.method)),
+    std::vector<std::string> facts{std::string(method_name(in, of.plan)),
         in(words::pair, in(words::ballots), content::ballots_text(in, of)) + " (" +
             std::string(content::turnout_basis_text(in, of)) + ")"};
     if (std::string channels = content::channels_text(in, of.by_channel); !channels.empty())
@@ -142,7 +142,7 @@ std::string result_facts(const voice& in, const decision& of) {
     if (const auto blank = number_in(at(of.result, {"turnout", "empty"})); blank && *blank > 0 && decides(of.plan))
         facts.push_back(in(words::pair, in(words::abstentions), in.number(*blank)));
     if (of.plan.ballots == secrecy::secret) facts.emplace_back(secrecy_name(in, of.plan.ballots));
-    facts.push_back(in(words::pair, in(words::check_code), isolated(of.check)));
+    if (shows_check_code(of.plan)) facts.push_back(in(words::pair, in(words::check_code), isolated(of.check)));
     return joined(facts, " · ");
 }
 

@@ -133,10 +133,10 @@ std::string foremost(const voice& in, const decision& of) {
     std::string names;
     for (std::size_t from = 0, to = 0; from < lines.size(); from = to) {
         while (to < lines.size() && lines[to].place == lines[from].place) ++to;
-        if (from > 0 && to > named_max) break;
+        if (from > 0 && to > named_max) return names + " " + in(words::and_more, in.number(lines.size() - from));
         for (std::size_t i = from; i < std::min(to, from + named_max); ++i)
             names.append(names.empty() ? "" : in(words::and_)).append(with_value(in, of, lines[i]));
-        if (to - from > named_max) return names + " " + in(words::and_more, in.number(to - from - named_max));
+        if (to - from > named_max) return names + " " + in(words::and_more, in.number(lines.size() - from - named_max));
     }
     return names;
 }

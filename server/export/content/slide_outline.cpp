@@ -7,6 +7,8 @@
 #include "server/export/content/category_board.hpp"
 #include "server/export/content/sheet_text.hpp"
 
+#include <algorithm>
+
 namespace sawt::exporting::content {
 
 namespace {
@@ -20,14 +22,34 @@ std::optional<word> strategy_heading(const decision& of) {
 
 std::vector<std::string> answer_cards(const voice& in, const decision& of) {
     constexpr std::size_t cards_max = 600;
-    std::vector<std::string> cards;
-    if (!of.plan.as_cards || !of.has_result() || of.chart.layout.kind != chart_kind::terms) return cards;
-    for (const idea_stack& stack : stacks_of(of)) {
-        if (cards.size() == cards_max) break;
-        const std::string text = isolated(label_of(in, of, stack.texts.front()));
-        cards.push_back(stack.ideas == 1 ? text : text + " (" + in.number(stack.ideas) + ")");
-    }
+    std::vector<std::string> cards = of.plan.as_cards ? written_responses(in, of) : std::vector<std::string>{};
+    cards.resize(std::min(cards.size(), cards_max));
     return cards;
+}
+
+std::vector<cloud_word> cloud_words(const voice& in, const decision& of) {
+    constexpr std::size_t words_max = 100;
+    std::vector<cloud_word> cloud;
+    if (of.plan.as_cards || !of.has_result() || of.chart.layout.kind != chart_kind::terms) return cloud;
+    for (const idea_stack& stack : stacks_of(of)) {
+        if (cloud.size() == words_max) break;
+        cloud.push_back({label_of(in, of, stack.texts.front()), in.number(stack.ideas), to_double(stack.ideas)});
+    }
+    return cloud;
+}
+
+presenter_slide presenter_slide_of(const voice& in, const minutes& told, const item& slide) {
+    presenter_slide made{in.text(slide.title), in.text(slide.note), std::nullopt, !slide.deck.empty()};
+    if (slide.image) made.image = document_image_of(in, *slide.image, told.images);
+    return made;
+}
+
+void add_plan_tables(const voice& in, const strategy_plan& plan, std::vector<outline_slide>& to) {
+    strategy_part projects = chosen_projects(in, plan);
+    projects.title = in(words::plan_title);
+    projects.table.widths = {6, 32, 20, 16, 26};
+    to.emplace_back(adopted_priorities(in, plan));
+    to.emplace_back(std::move(projects));
 }
 
 }  // namespace
@@ -38,15 +60,22 @@ slide_outline slide_outline_of(const voice& in, const minutes& told) {
     if (told.ends_early) outline.cover.warning = in(words::ends_early, in.number(told.entries));
     const strategy_plan plan = plan_in_language(in, told.strategy);
     const bool is_strategy = default_document(told) != document_kind::minutes;
-    if (is_strategy) outline.summary = written_summary(in, told.strategy, plan);
-    outline.swot = swot_analysis_of(in, told);
-    for (const decision& one : told.decisions)
-        if (has_slide(told, one))
-            outline.votes.push_back({&one, is_strategy ? strategy_heading(one) : std::nullopt, beside_result(in, one),
-                answer_cards(in, one)});
-    outline.tables = {adopted_priorities(in, plan), chosen_projects(in, plan)};
-    outline.tables.back().title = in(words::plan_title);
-    outline.tables.back().table.widths = {6, 32, 20, 16, 26};
+    std::vector<outline_slide>& slides = outline.slides;
+    if (is_strategy) slides.emplace_back(summary_slide{summary_points(in, plan)});
+
+    const auto first_swot = std::ranges::find_if(told.items, [&](const item& one) {
+        const decision* vote = told.of(one.id);
+        return one.kind == item_kind::swot || (vote != nullptr && vote->role == item_role::swot);
+    });
+    const auto last_vote = std::ranges::find(told.items.rbegin(), told.items.rend(), item_kind::vote, &item::kind);
+    for (const item& one : told.items) {
+        if (one.kind == item_kind::slide) slides.emplace_back(presenter_slide_of(in, told, one));
+        if (first_swot != told.items.end() && &one == &*first_swot) slides.emplace_back(swot_analysis_of(in, told));
+        if (const decision* vote = told.of(one.id); vote != nullptr && has_slide(told, *vote))
+            slides.emplace_back(vote_slide{vote, is_strategy ? strategy_heading(*vote) : std::nullopt,
+                beside_result(in, *vote), answer_cards(in, *vote), cloud_words(in, *vote)});
+        if (last_vote != told.items.rend() && &one == &*last_vote) add_plan_tables(in, plan, slides);
+    }
     return outline;
 }
 

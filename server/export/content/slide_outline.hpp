@@ -6,26 +6,45 @@
 
 #include <optional>
 #include <string>
+#include <variant>
 #include <vector>
 
 namespace sawt::exporting::content {
+
+struct summary_slide {
+    std::vector<std::string> points;
+};
+
+// A slide of the agenda.
+struct presenter_slide {
+    std::string title, note;
+    std::optional<document_image> image;
+    bool is_deck_page = false;  // its image is the whole slide
+};
+
+struct cloud_word {
+    std::string text;
+    std::string count_text;
+    double count = 0;
+};
 
 struct vote_slide {
     const decision* vote;
     std::optional<word> heading;     // what the vote is to the strategy; without one, its question is the title
     std::vector<std::string> notes;  // beside the result
     std::vector<std::string> cards;  // open answers, which take the place of a chart
+    std::vector<cloud_word> cloud;   // or single words, the most frequent first
 };
+
+// A `strategy_part` is a table.
+using outline_slide = std::variant<summary_slide, presenter_slide, swot_analysis, vote_slide, strategy_part>;
 
 struct slide_outline {
     strategy cover;
-    std::optional<strategy_part> summary{};
-    swot_analysis swot{};
-    std::vector<vote_slide> votes{};
-    std::vector<strategy_part> tables{};
+    std::vector<outline_slide> slides{};
 };
 
-// It points into `told`.
+// The summary, then the agenda in its order, with the plan after the last vote. It points into `told`.
 slide_outline slide_outline_of(const voice& in, const minutes& told);
 
 }  // namespace sawt::exporting::content

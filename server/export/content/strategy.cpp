@@ -292,6 +292,13 @@ std::string cost_text(const voice& in, const cost_band& cost, const std::string&
     return cost.above == 0 ? in(words::plan_cost_upto, upto) : in(words::plan_cost_between, above, upto);
 }
 
+std::vector<std::string> signatories(const voice& in, const letterhead& paper, bool has_decisions) {
+    std::vector<std::string> names;
+    for (const local_text& who : paper.signs) names.push_back(in.text(who));
+    if (names.empty() && has_decisions) names.assign(3, std::string(in(words::sign_here)));
+    return names;
+}
+
 strategy strategy_of(const voice& in, const strategy_record& told, bool with_names) {
     const strategy_plan plan = plan_in_language(in, told);
     strategy all;
@@ -328,8 +335,7 @@ strategy strategy_of(const voice& in, const strategy_record& told, bool with_nam
     if (strategy_part part = support_requested(in, plan); !part.points.empty()) all.parts.push_back(std::move(part));
     if (!plan.equal.empty()) all.parts.push_back({std::string(in(words::plan_firm)), {in.text(plan.equal)}, {}, {}});
     if (strategy_part part = open_issues(in, plan); !part.points.empty()) all.parts.push_back(std::move(part));
-    for (const local_text& who : told.paper.signs) all.signatures.push_back(in.text(who));
-    if (all.signatures.empty()) all.signatures.assign(3, std::string(in(words::sign_here)));
+    all.signatures = signatories(in, told.paper, !plan.objectives.empty());
     all.proof =
         plan.check.empty() ? in(words::plan_proof, told.code) : in(words::plan_proof_code, told.code, plan.check);
     return all;

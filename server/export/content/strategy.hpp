@@ -95,6 +95,9 @@ struct plan_version {
     std::string other_url;
 };
 
+// The organiser's signatories, or else blank lines if there is something to sign.
+std::vector<std::string> signatories(const voice& in, const letterhead& paper, bool has_decisions);
+
 // Who helps is told by name to those who will call them, and as a number where everybody reads.
 strategy strategy_of(const voice& in, const strategy_record& told, bool with_names);
 

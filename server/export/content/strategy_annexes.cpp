@@ -14,10 +14,12 @@ namespace sawt::exporting {
 
 namespace {
 
-strategy_part also_said(const voice& in, const minutes& told) {
+// The section of a vote lists its responses itself.
+strategy_part also_said(const voice& in, const minutes& told, content::document_kind kind) {
     strategy_part part{std::string(in(words::plan_said)), {}, {}, {}};
     for (const decision& one : told.decisions)
         if (has_final_result(one) && one.role != item_role::aside &&
+            content::coverage_of(told, one, kind) != content::coverage::section &&
             at(one.result, {"categories"}).is_null())  // else its board has them
             for (std::string& idea : left_ideas(in, told, one)) part.points.push_back(isolated(std::move(idea)));
     if (!part.points.empty()) part.paragraphs.emplace_back(in(words::plan_said_is));
@@ -61,6 +63,7 @@ strategy_part original_wording(const voice& in, const minutes& told) {
     const auto as_written = all_projects(plan), as_shown = all_projects(shown);
     for (std::size_t i = 0; i < as_written.size(); ++i) {
         const plan_project& one = *as_written[i];
+        if (one.table.empty()) continue;
         project_answers now = answer_texts(in, *as_shown[i], plan.money);
         for (const auto& [question, text] : original_texts(in, one, plan.money))
             if (!text.empty() && text != now[question])
@@ -88,7 +91,7 @@ strategy_table votes_table(const voice& in, const std::vector<const decision*>& 
         table.heads.emplace_back(in(head));
     for (const decision* one : votes)
         table.rows.push_back(
-            {{in.number(one->number), ""}, {in.text(one->plan.title), std::string(method_name(in, one->plan.method))},
+            {{in.number(one->number), ""}, {in.text(one->plan.title), std::string(method_name(in, one->plan))},
                 {came_to(in, *one), joined(content::beside_result(in, *one), "\n")},
                 {content::ballots_text(in, *one), content::channels_text(in, one->by_channel)}, {one->check, ""}});
     return table;
@@ -133,7 +136,12 @@ strategy_part vote_history_part(const voice& in, const minutes& told, const std:
 strategy_table summary_table(const voice& in, const minutes& told) {
     std::vector<const decision*> votes = listed_votes(told, content::document_kind::minutes);
     std::erase_if(votes, [&](const decision* one) { return !content::is_in_summary(told, *one); });
-    return votes_table(in, votes);
+    strategy_table table = votes_table(in, votes);
+    if (content::has_check_codes(told)) return table;
+    table.heads.pop_back();
+    table.widths = {5, 35, 46, 14};
+    for (auto& row : table.rows) row.pop_back();
+    return table;
 }
 
 std::vector<strategy_part> strategy_annexes(
@@ -143,8 +151,9 @@ std::vector<strategy_part> strategy_annexes(
     if (std::cmp_less(votes.size(), std::ranges::count(told.decisions, true, &decision::speaks)))
         parts.front().notes.emplace_back(in(words::document_numbering));
     parts.front().notes.push_back(proof);
+    if (!content::has_check_codes(told)) parts.clear();
     if (strategy_part part = vote_history_part(in, told, votes); !part.points.empty()) parts.push_back(std::move(part));
-    if (strategy_part part = also_said(in, told); !part.points.empty()) parts.push_back(std::move(part));
+    if (strategy_part part = also_said(in, told, kind); !part.points.empty()) parts.push_back(std::move(part));
     if (kind == content::document_kind::minutes && !told.strategy.plan.objectives.empty()) return parts;
     if (strategy_part part = original_wording(in, told); !part.table.rows.empty()) parts.push_back(std::move(part));
     return parts;

@@ -100,10 +100,18 @@ strategy_part result_part(
     std::ranges::move(chart_remarks(in, of), std::back_inserter(part.paragraphs));
     const std::size_t rows =
         longest_chart_label(in, of) > long_label_length ? long_label_rows_on_page : chart_rows_on_page;
-    part.paragraphs.push_back(omitted_responses_text(in, of, rows));
     std::erase(part.paragraphs, "");
-    part.charts = result_charts(in, of, document_accent(told.plan.look.accent), rows);
+    const std::vector<std::string> responses = written_responses(in, of);
+    if (of.plan.as_cards)
+        part.points = responses;
+    else
+        part.charts = result_charts(in, of, document_accent(told.plan.look.accent), rows);
     part.notes = {result_facts(in, of)};
+    if (!of.plan.as_cards && responses.size() > rows) {
+        part.paragraphs.push_back(omitted_responses_text(in, of, rows));
+        const std::vector rest(responses.begin() + static_cast<std::ptrdiff_t>(rows), responses.end());
+        part.notes.insert(part.notes.begin(), in(words::pair, in(words::remaining_responses), joined(rest, " · ")));
+    }
     if (!of.why.how.empty()) part.notes.push_back(in.text(of.why.how));
     return part;
 }
@@ -212,10 +220,12 @@ strategy strategy_of(const voice& in, const minutes& told, content::document_kin
     if (in.language() != told.strategy.language) mark_untranslated(in, told.strategy.plan, parts);
     for (const auto make : {&support_requested, &all_open_issues})
         if (strategy_part part = make(in, plan); !part.points.empty()) parts.push_back(std::move(part));
-    parts.push_back(signatures_part(in, all.signatures));
+    all.signatures = signatories(in, told.strategy.paper, content::has_decisions(told));
+    if (!all.signatures.empty()) parts.push_back(signatures_part(in, all.signatures));
     if (!plan.objectives.empty()) parts.back().paragraphs.emplace_back(in(words::document_approval));
     append_parts(parts, strategy_annexes(in, told, kind, all.proof));
-    parts[summary_end].begins_page = plan.has_chosen;  // that summary can be handed on alone
+    if (summary_end < parts.size())
+        parts[summary_end].begins_page = plan.has_chosen;  // that summary can be handed on alone
     for (strategy_part& part : parts) std::erase(part.notes, "");
     all.parts = std::move(parts);
     return all;

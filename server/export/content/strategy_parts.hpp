@@ -31,6 +31,9 @@ strategy_cell number_cell(const voice& in, const plan_project& of);
 // Who met and what they adopted, in a few sentences.
 strategy_part written_summary(const voice& in, const strategy_record& told, const strategy_plan& plan);
 
+// The same as a few points for a slide.
+std::vector<std::string> summary_points(const voice& in, const strategy_plan& plan);
+
 // Which small groups are combined; "" if none is.
 std::string merged_groups_text(const voice& in, const minutes& told, const std::vector<group_cut>& groups);
 

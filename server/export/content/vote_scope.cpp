@@ -56,6 +56,18 @@ bool has_slide(const minutes& told, const decision& vote) {
     return coverage_of(told, vote, document_kind::strategy_slides) == section;
 }
 
+bool has_decisions(const minutes& told) {
+    return !told.strategy.plan.objectives.empty() || std::ranges::any_of(told.decisions, [](const decision& one) {
+        return decides(one.plan) && one.status != item_status::waiting;
+    });
+}
+
+bool has_check_codes(const minutes& told) {
+    return has_decisions(told) || std::ranges::any_of(told.decisions, [](const decision& one) {
+        return shows_check_code(one.plan) && one.status != item_status::waiting;
+    });
+}
+
 bool is_in_summary(const minutes& told, const decision& vote) {
     if (vote.plan.runoff_of) return false;
     return decides(vote.plan) || std::ranges::none_of(told.decisions, [](const decision& one) {

@@ -31,4 +31,10 @@ bool has_slide(const minutes& told, const decision& vote);
 // polls of a meeting that has held a vote to decide something.
 bool is_in_summary(const minutes& told, const decision& vote);
 
+// Whether there is anything to sign: a motion or a selection was put to the vote, or the plan has objectives.
+bool has_decisions(const minutes& told);
+
+// False if the workshop held only anonymous polls. Its documents then have no check codes and no annex on them.
+bool has_check_codes(const minutes& told);
+
 }  // namespace sawt::exporting::content

@@ -5,6 +5,7 @@
 #include "server/export/content/overview.hpp"
 #include "server/export/words.hpp"
 #include "server/export/content/participation_text.hpp"
+#include "server/export/content/strategy.hpp"
 
 namespace sawt::exporting {
 
@@ -52,38 +53,40 @@ std::string card_counts(const voice& in, const minutes& told) {
 }
 
 // One line of the page: what a vote came to, with the numbers that prove it.
-std::string line(const voice& in, const content::overview_row& row) {
+std::string line(const voice& in, const content::overview_row& row, bool has_codes) {
     const decision& of = *row.vote;
     std::string notes;
     for (const std::string& text : row.notes) notes += "<br><small>" + prose(text) + "</small>";
     return "<tr data-vote=\"" + escaped(of.plan.id) + "\"><td class=\"num\">" + in.number(of.number) + "</td><td>" +
         bdi(in.text(of.plan.title)) + notes + "</td><th scope=\"row\">" + prose(row.outcome) +
-        "</th><td class=\"ballots\">" + escaped(content::turnout_text(in, of)) + "</td><td>" +
-        (of.check.empty() ? "–" : left_to_right(of.check)) + "</td></tr>";
+        "</th><td class=\"ballots\">" + escaped(content::turnout_text(in, of)) + "</td>" +
+        (has_codes ? "<td>" + (of.check.empty() ? "–" : left_to_right(of.check)) + "</td>" : "") + "</tr>";
 }
 
 std::string outcomes(const voice& in, const minutes& told) {
     std::string html =
         "<table class=\"outcomes\"><thead><tr><th scope=\"col\">" + escaped(in(words::number_sign)) + "</th>";
-    for (const word head : {words::question, words::result, words::ballots, words::check_code})
-        html += "<th scope=\"col\">" + escaped(in(head)) + "</th>";
+    const bool has_codes = content::has_check_codes(told);
+    std::vector heads{words::question, words::result, words::ballots};
+    if (has_codes) heads.push_back(words::check_code);
+    for (const word head : heads) html += "<th scope=\"col\">" + escaped(in(head)) + "</th>";
     html += "</tr></thead>";
     for (const content::overview_group& group : content::overview_of(in, told)) {
-        html += R"(<tbody><tr class="part"><th colspan="5" scope="rowgroup">)" + escaped(in(group.name)) + "</th></tr>";
-        for (const content::overview_row& row : group.rows) html += line(in, row);
+        html += R"(<tbody><tr class="part"><th colspan=")" + std::to_string(1 + heads.size()) +
+            R"(" scope="rowgroup">)" + escaped(in(group.name)) + "</th></tr>";
+        for (const content::overview_row& row : group.rows) html += line(in, row, has_codes);
         html += "</tbody>";
     }
     return html + "</table>";
 }
 
-std::string signatures(const voice& in, const letterhead& paper) {
-    std::string html = "<table class=\"signatures\"><tbody><tr>";
-    for (const local_text& who : paper.signs) html += "<td>" + bdi(in.text(who)) + "</td>";
-    for (int i = 0; paper.signs.empty() && i < 3; ++i) html += "<td>" + escaped(in(words::sign_here)) + "</td>";
-    return html + "</tr></tbody></table>";
-}
-
 }  // namespace
+
+std::string signatures_html(const std::vector<std::string>& names) {
+    std::string cells;
+    for (const std::string& who : names) cells += "<td>" + bdi(who) + "</td>";
+    return names.empty() ? "" : "<table class=\"signatures\"><tbody><tr>" + cells + "</tr></tbody></table>";
+}
 
 std::string host_html(const std::string& name, const host_logo& logo, const std::string& logos) {
     if (name.empty() && logo.empty() && logos.empty()) return {};
@@ -101,8 +104,8 @@ std::string front_page(const voice& in, const minutes& told) {
     if (told.ends_early)
         html +=
             "<p class=\"warning\" data-ends-early>" + escaped(in(words::ends_early, in.number(told.entries))) + "</p>";
-    return html + people(in, told) + card_counts(in, told) + outcomes(in, told) + signatures(in, told.plan.paper) +
-        "</header>";
+    return html + people(in, told) + card_counts(in, told) + outcomes(in, told) +
+        signatures_html(signatories(in, told.plan.paper, content::has_decisions(told))) + "</header>";
 }
 
 }  // namespace sawt::exporting

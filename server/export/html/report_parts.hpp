@@ -74,4 +74,7 @@ std::string left_to_right(std::string_view text);
 // Text that is struck through where it does not stand.
 std::string struck_if(bool is_void, const std::string& html);
 
+// A line to sign on for each name; "" for none.
+std::string signatures_html(const std::vector<std::string>& names);
+
 }  // namespace sawt::exporting

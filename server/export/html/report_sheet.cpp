@@ -50,7 +50,8 @@ std::string facts(const voice& in, const minutes& told, const decision& of) {
     all.push_back(fact("opened", in(words::opened), moment(in, told, of.opened)));
     if (of.closed) all.push_back(fact("closed", in(words::closed), moment(in, told, of.closed)));
     all.push_back(fact("secrecy", in(words::secrecy), escaped(secrecy_name(in, of.plan.ballots))));
-    if (!of.check.empty()) all.push_back(fact("check", in(words::check_code), left_to_right(of.check)));
+    if (!of.check.empty() && shows_check_code(of.plan))
+        all.push_back(fact("check", in(words::check_code), left_to_right(of.check)));
     std::string html = "<p class=\"facts\">";
     for (const std::string& one : all) html += (&one == &all.front() ? "" : " · ") + one;
     return html + "</p>";
@@ -122,7 +123,7 @@ std::string reasons(const voice& in, const decision& of) {
     }
     tell("common", words::report_common, sentence(of.why.common));
     tell("divides", words::report_divides, sentence(of.why.divides));
-    tell("rule", words::rule, escaped(method_name(in, of.plan.method)) + ". " + sentence(of.why.how));
+    tell("rule", words::rule, escaped(method_name(in, of.plan)) + ". " + sentence(of.why.how));
     return "<p class=\"why\">" + html + "</p>";
 }
 
@@ -141,8 +142,9 @@ std::string other_round(const voice& in, const minutes& told, const decision& of
     std::string html = section(of, "sheet earlier") + "<h3>" + round_name(in, of) + "</h3>";
     if (!of.has_result())
         return html + "<p class=\"facts\">" + prose(verdict_text(in, of)) + " · " +
-            fact("closed", in(words::closed), moment(in, told, of.closed)) + " · " +
-            fact("check", in(words::check_code), left_to_right(of.check)) + "</p>" + notes(in, told, of) + "</section>";
+            fact("closed", in(words::closed), moment(in, told, of.closed)) +
+            (shows_check_code(of.plan) ? " · " + fact("check", in(words::check_code), left_to_right(of.check)) : "") +
+            "</p>" + notes(in, told, of) + "</section>";
     return html + verdict_html(in, of) + notes(in, told, of) + facts(in, told, of) + result_tables(in, told, of) +
         by_name(in, of) + "</section>";
 }

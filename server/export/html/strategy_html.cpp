@@ -69,9 +69,8 @@ report plan_page_html(const voice& in, const strategy& of, std::string_view font
     body += "<p class=\"people\">" + bdi(of.people) + "</p>";
     if (const strategy_link& link = of.other_version; !link.text.empty())
         body += R"(<p class="other-version"><a href=")" + escaped(link.url) + "\">" + escaped(link.text) + "</a></p>";
-    body += "</header>" + strategy_html(of) + "<table class=\"signatures\"><tbody><tr>";
-    for (const std::string& who : of.signatures) body += "<td>" + bdi(who) + "</td>";
-    body += "</tr></tbody></table><p class=\"soft proof\">" + bdi(of.proof) + "</p>";
+    body += "</header>" + strategy_html(of) + signatures_html(of.signatures);
+    body += "<p class=\"soft proof\">" + bdi(of.proof) + "</p>";
     return whole_page(in, of.title, std::string(font_faces) + std::string(report_style) + accent_style(of.accent),
         logo_url.empty() ? "data:" : "'self'", body);
 }

@@ -13,11 +13,16 @@
 #include "server/export/text_length.hpp"
 #include "server/export/content/slide_outline.hpp"
 #include "server/export/words.hpp"
+#include "server/export/pptx/word_cloud.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <utility>
+#include <set>
+#include <sstream>
+#include <ranges>
+#include <array>
 
 namespace sawt::exporting {
 
@@ -30,11 +35,14 @@ constexpr std::size_t table_rows_on_slide = 6;
 constexpr std::size_t title_length_max = 900;    // what its box holds in the smallest font
 constexpr std::size_t question_length_max = 70;  // in the note below a chart
 constexpr std::size_t points_in_quadrant = 6, point_length_max = 120;
+constexpr pptx::box whole_slide{0, 0, pptx::slide_width_mm + 1, 191};
 constexpr pptx::box slide_text{pptx::margin_mm, 34, pptx::content_width_mm, 140};
 constexpr pptx::box slide_content{pptx::margin_mm, 54, pptx::content_width_mm, 122};
 constexpr pptx::box slide_note{pptx::margin_mm, 176, pptx::content_width_mm, 9};
 
 constexpr std::size_t note_length_max = 240;
+
+std::string size_of(int points) { return " sz=\"" + std::to_string(100 * points) + "\""; }
 
 class slide_writer {
 public:
@@ -50,16 +58,43 @@ public:
         add(shapes, links);
     }
 
-    void add_summary(const strategy_part& part) {
-        const int points = pptx::fitting_points(part.paragraphs, slide_content, 24);
+    void add_slide(const content::summary_slide& summary) {
+        const int points =
+            pptx::fitting_points(summary.points, {0, 0, slide_text.width - 12, slide_text.height - 28}, 28);
         std::string body;
-        for (const std::string& text : part.paragraphs)
-            body += paragraph(text, " sz=\"" + std::to_string(100 * points) + "\"", "222222") + "<a:p/>";
-        add(texts(part.title, {}, "") + pptx::placeholder(3, "body", body, &slide_text), content_links());
+        for (const std::string& text : summary.points) body += paragraph(text, size_of(points), "222222", true);
+        add(texts(std::string(in_(words::document_summary)), {}, "") + pptx::placeholder(3, "body", body, &slide_text),
+            content_links());
+    }
+
+    // A missing image is replaced by its alternative text.
+    void add_slide(const content::presenter_slide& slide) {
+        ooxml::relationships links = content_links();
+        const bool has_image = slide.image && !slide.image->file.empty();
+        if (has_image && slide.is_deck_page) {
+            document_image page = *slide.image;
+            if (page.alt.empty()) page.alt = slide.title;
+            const std::string shape = centred_picture(page, whole_slide, links);
+            return add(shape, links);
+        }
+        std::vector<std::string> lines;
+        std::istringstream note(slide.note);
+        for (std::string line; std::getline(note, line);) lines.push_back(std::move(line));
+        if (slide.image && !has_image) lines.push_back(slide.image->alt);
+        pptx::box text_box = slide_text, image_box = slide_text;
+        if (has_image && !lines.empty()) {
+            text_box.width = image_box.width = slide_text.width / 2 - 2;
+            (is_rtl_ ? text_box : image_box).x += slide_text.width / 2 + 2;
+        }
+        std::string shapes = texts(slide.title, {}, "");
+        if (const std::string body = fitted(lines, text_box, 24); !body.empty())
+            shapes += pptx::placeholder(3, "body", body, &text_box);
+        if (has_image) shapes += centred_picture(*slide.image, image_box, links);
+        add(shapes, links);
     }
 
     // Four quadrants, the first where reading begins.
-    void add_swot(const swot_analysis& swot) {
+    void add_slide(const swot_analysis& swot) {
         if (swot.board.fields.empty()) return;
         constexpr std::int64_t gap = 4, width = (slide_text.width - gap) / 2, height = (slide_text.height - gap) / 2;
         std::string shapes = texts(std::string(in_(words::document_analysis)), {}, swot.source);
@@ -73,7 +108,7 @@ public:
     }
 
     // With a heading, the vote's question moves to the note.
-    void add_vote(const content::vote_slide& slide) {
+    void add_slide(const content::vote_slide& slide) {
         const decision& of = *slide.vote;
         const std::optional<word> heading = slide.heading;
         const std::string title = heading ? std::string(in_(*heading)) : in_.text(of.plan.title);
@@ -82,7 +117,10 @@ public:
             result_facts(in_, of);
         const std::vector<result_chart> charts = result_charts(in_, of, accent_, rows_on_slide(of));
         std::vector<std::string> remarks = charts.empty() ? std::vector<std::string>{} : chart_remarks(in_, of);
-        const std::size_t shown = slide.cards.empty() ? rows_on_slide(of) : slide.cards.size();
+        const auto cloud = pptx::cloud_rows(slide.cloud, slide_content);
+        std::size_t shown = slide.cards.size();
+        for (const auto& row : cloud) shown += row.size();
+        if (shown == 0) shown = rows_on_slide(of);
         if (std::string omitted = omitted_responses_text(in_, of, shown); !omitted.empty())
             remarks.push_back(std::move(omitted));
         for (const std::string& note : slide.notes) remarks.push_back(shortened(note, note_length_max));
@@ -92,6 +130,7 @@ public:
         if (charts.empty()) return add(texts(title, {outcome_text(in_, of), sentences}, facts), content_links());
         const std::vector lead{headline_text(in_, of), sentences};
         if (!slide.cards.empty()) return add_cards(texts(title, lead, ""), slide.cards, facts);
+        if (!cloud.empty()) return add(texts(title, lead, facts) + cloud_shape(slide.cloud, cloud), content_links());
         const result_chart& first = charts.front();
         ooxml::chart_style style = chart_style(16);
         if (ooxml::chart_height_mm(first.is, first.categories.size(), first.label_length, style) > slide_content.height)
@@ -111,7 +150,7 @@ public:
     }
 
     // A long table continues on further slides.
-    void add_table(const strategy_part& part) {
+    void add_slide(const strategy_part& part) {
         const auto& rows = part.table.rows;
         const std::size_t slides = (rows.size() + table_rows_on_slide - 1) / table_rows_on_slide;
         for (std::size_t slide = 0; slide < slides; ++slide) {
@@ -134,10 +173,10 @@ private:
         constexpr std::int64_t gap = 4, columns = 3, rows = 4, on_slide = columns * rows;
         constexpr std::int64_t width = (slide_content.width + gap) / columns - gap;
         constexpr std::int64_t height = (slide_content.height + gap) / rows - gap;
-        int points = 18;
+        int points = 20;
         for (const std::string& text : cards)
             points = pptx::fitting_points({text}, {0, 0, width - 4, height - 2}, points);
-        const std::string size = " sz=\"" + std::to_string(100 * points) + "\"";
+        const std::string size = size_of(points);
         std::string shapes;
         for (std::int64_t i = 0; const std::string& text : cards) {
             const std::int64_t place = i % on_slide, column = is_rtl_ ? columns - 1 - i % columns : i % columns;
@@ -148,6 +187,28 @@ private:
             if (++i % on_slide == 0 || i == std::ssize(cards))
                 add(heading + std::exchange(shapes, {}) + note_shape(note), content_links());
         }
+    }
+
+    std::string cloud_shape(
+        const std::vector<content::cloud_word>& words, const std::vector<std::vector<pptx::sized_word>>& rows) const {
+        const std::array<std::string, 4> colours{accent_, "B4500F", "4A4FB5", "A83468"};
+        std::string paragraphs;
+        for (const auto& row : rows) {
+            paragraphs += fmt::format(R"(<a:p><a:pPr algn="ctr" rtl="{:d}"/>)", is_rtl_);
+            // The direction marks keep each count beside its word, whatever the word's script.
+            const std::string mark = is_rtl_ ? "\u200f" : "\u200e";
+            for (const auto& [rank, points] : row) {
+                const std::string gap = &row.front().rank == &rank ? "" : "\u2003";
+                paragraphs += run(gap + ooxml::embedded_text(isolated(words[rank].text), is_rtl_),
+                                  size_of(points) + R"( b="1")", colours.at(rank % colours.size())) +
+                    run(mark + "\u00a0" + words[rank].count_text + mark, size_of(pptx::cloud_count_points), "55606B");
+            }
+            paragraphs += "</a:p>";
+        }
+        return fmt::format(
+            R"(<p:sp><p:nvSpPr><p:cNvPr id="5" name="Word cloud"/><p:cNvSpPr txBox="1"/><p:nvPr/></p:nvSpPr><p:spPr><a:xfrm>{place}</a:xfrm>)"
+            R"(<a:prstGeom prst="rect"><a:avLst/></a:prstGeom></p:spPr><p:txBody><a:bodyPr wrap="square" anchor="ctr"/>{text}</p:txBody></p:sp>)",
+            "place"_a = pptx::placed(slide_content), "text"_a = paragraphs);
     }
 
     // A vote that adopted nothing must not look like a success, whatever its longest bar. A poll has no headline.
@@ -182,24 +243,31 @@ private:
             pptx::slide_part("sld", shapes), links);
     }
 
-    std::string paragraph(
-        const std::string& text, const std::string& attributes = "", const std::string& colour = "") const {
+    std::string paragraph(const std::string& text, const std::string& attributes = "", const std::string& colour = "",
+        bool has_bullet = false) const {
         const bool is_sentence = text.find("\u2068") != std::string::npos;
         const bool rtl = !in_.has_wording_in_other_direction() || !own_direction(text) ? is_rtl_
             : is_sentence                                                              ? in_.is_wording_right_to_left()
                                                                                        : runs_right_to_left(text);
+        const std::string_view ending = has_bullet
+            ? R"( marL="400000" indent="-400000"><a:spcBef><a:spcPts val="2000"/></a:spcBef><a:buChar char="•"/></a:pPr>)"
+            : "/>";
+        return fmt::format(R"(<a:p><a:pPr algn="{}" rtl="{:d}"{}{}</a:p>)", is_rtl_ ? 'r' : 'l', rtl, ending,
+            run(ooxml::embedded_text(text, rtl), attributes, colour));
+    }
+
+    // `xml` is escaped text.
+    std::string run(const std::string& xml, const std::string& attributes, const std::string& colour) const {
         const std::string fill = "<a:solidFill><a:srgbClr val=\"" + colour + "\"/></a:solidFill>";
-        return fmt::format(
-            R"(<a:p><a:pPr {direction}/><a:r><a:rPr lang="{language}"{attributes}>{fill}</a:rPr><a:t>{text}</a:t></a:r></a:p>)",
-            "direction"_a = fmt::format(R"(algn="{}" rtl="{:d}")", is_rtl_ ? 'r' : 'l', rtl),
+        return fmt::format(R"(<a:r><a:rPr lang="{language}"{attributes}>{fill}</a:rPr><a:t>{text}</a:t></a:r>)",
             "language"_a = escaped(in_.language()), "attributes"_a = attributes, "fill"_a = colour.empty() ? "" : fill,
-            "text"_a = ooxml::embedded_text(text, rtl));
+            "text"_a = xml);
     }
 
     // Empty paragraphs are left out. With a colour, the first paragraph is a headline.
     std::string fitted(const std::vector<std::string>& all, const pptx::box& in, int points_max,
         const std::string& headline_colour = "") const {
-        const std::string size = " sz=\"" + std::to_string(100 * pptx::fitting_points(all, in, points_max)) + "\"";
+        const std::string size = size_of(pptx::fitting_points(all, in, points_max));
         std::string xml;
         for (const std::string& text : all) {
             if (text.empty()) continue;
@@ -213,7 +281,7 @@ private:
         const std::string& headline_colour = "") const {
         std::string xml =
             pptx::placeholder(2, "title", fitted({shortened(title, title_length_max)}, pptx::title_box, 28));
-        if (const std::string body = fitted(lead, pptx::body_box, headline_colour.empty() ? 16 : 26, headline_colour);
+        if (const std::string body = fitted(lead, pptx::body_box, headline_colour.empty() ? 16 : 20, headline_colour);
             !body.empty())
             xml += pptx::placeholder(3, "body", body);
         return note.empty() ? xml : xml + note_shape(note);
@@ -256,9 +324,8 @@ private:
             "graphic"_a = graphic);
     }
 
-    std::string cell(const strategy_cell& of, bool is_head) const {
-        const std::string size = of.text.size() > 140 ? R"( sz="1200")" : R"( sz="1600")";
-        const std::string format = size + (is_head ? R"( b="1")" : "") + (of.missing ? R"( i="1")" : "") +
+    std::string cell(const strategy_cell& of, int points, bool is_head) const {
+        const std::string format = size_of(points) + (is_head ? R"( b="1")" : "") + (of.missing ? R"( i="1")" : "") +
             (of.struck ? R"( strike="sngStrike")" : "");
         return fmt::format(
             R"(<a:tc><a:txBody><a:bodyPr/>{text}</a:txBody><a:tcPr anchor="ctr"><a:lnL><a:noFill/></a:lnL><a:lnR><a:noFill/></a:lnR>)"
@@ -270,19 +337,43 @@ private:
     // LibreOffice ignores a table's direction, so the columns are written in their visual order.
     std::string table(const strategy_table& of, std::span<const std::vector<strategy_cell>> rows) const {
         const auto column = [&](std::size_t i) { return is_rtl_ ? of.widths.size() - 1 - i : i; };
+        const bool has_long_text = std::ranges::any_of(
+            of.rows | std::views::join, [](const strategy_cell& one) { return one.text.size() > 200; });
+        const int points = has_long_text ? 12 : 16;
         std::string grid, xml = R"(<a:tr h="396000">)";
         for (std::size_t i = 0; i < of.widths.size(); ++i) {
             grid += "<a:gridCol w=\"" +
                 std::to_string(slide_content.width * ooxml::emu_per_mm * of.widths[column(i)] / 100) + "\"/>";
-            xml += cell({of.heads[column(i)], ""}, true);
+            xml += cell({of.heads[column(i)], ""}, points, true);
         }
         for (const auto& row : rows) {
             xml += R"(</a:tr><a:tr h="648000">)";
-            for (std::size_t i = 0; i < row.size(); ++i) xml += cell(row[column(i)], false);
+            for (std::size_t i = 0; i < row.size(); ++i) xml += cell(row[column(i)], points, false);
         }
         return R"(<a:graphic><a:graphicData uri="http://schemas.openxmlformats.org/drawingml/2006/table"><a:tbl>)"
                R"(<a:tblPr firstRow="1"/><a:tblGrid>)" +
             grid + "</a:tblGrid>" + xml + "</a:tr></a:tbl></a:graphicData></a:graphic>";
+    }
+
+    // `at` is in EMU. A file that several slides show is stored once.
+    std::string picture(std::size_t id, const std::string& name, const document_image& image, const pptx::box& at,
+        ooxml::relationships& links) {
+        const std::string path = "media/" + name + image_extension(image.file);
+        if (stored_images_.insert(path).second) files_.add_image("ppt/" + path, image.file);
+        return fmt::format(
+            R"(<p:pic><p:nvPicPr><p:cNvPr id="{id}" name="Picture" descr="{alt}"/><p:cNvPicPr/><p:nvPr/></p:nvPicPr><p:blipFill>)"
+            R"(<a:blip r:embed="{link}"/><a:stretch><a:fillRect/></a:stretch></p:blipFill><p:spPr>{shape}</p:spPr></p:pic>)",
+            "id"_a = id, "alt"_a = escaped(image.alt), "link"_a = links.add("image", "../" + path),
+            "shape"_a = ooxml::picture_shape(image, at.x, at.y, at.width, at.height));
+    }
+
+    // As large as the box allows.
+    std::string centred_picture(const document_image& image, const pptx::box& in, ooxml::relationships& links) {
+        constexpr std::int64_t mm = ooxml::emu_per_mm;
+        const std::int64_t pixel = std::min(in.width * mm / image.width, in.height * mm / image.height);
+        const std::int64_t width = image.width * pixel, height = image.height * pixel;
+        return picture(5, image.hash, image,
+            {in.x * mm + (in.width * mm - width) / 2, in.y * mm + (in.height * mm - height) / 2, width, height}, links);
     }
 
     // In a row above the title, each at most 20 mm high and 52 mm wide.
@@ -298,14 +389,9 @@ private:
             const document_image& logo = all[i];
             const std::int64_t pixel = std::min(20 * mm / logo.height, 52 * mm / logo.width);
             const std::int64_t width = logo.width * pixel, height = logo.height * pixel;
-            const std::string name = "media/logo" + std::to_string(i + 1) + image_extension(logo.file);
-            files_.add_image("ppt/" + name, logo.file);
-            xml += fmt::format(
-                R"(<p:pic><p:nvPicPr><p:cNvPr id="{id}" name="Logo" descr="{alt}"/><p:cNvPicPr/><p:nvPr/></p:nvPicPr><p:blipFill>)"
-                R"(<a:blip r:embed="{link}"/><a:stretch><a:fillRect/></a:stretch></p:blipFill><p:spPr>{shape}</p:spPr></p:pic>)",
-                "id"_a = 10 + i, "alt"_a = escaped(logo.alt), "link"_a = links.add("image", "../" + name),
-                "shape"_a = ooxml::picture_shape(logo, is_rtl_ ? pptx::slide_width_mm * mm - start - width : start,
-                    28 * mm - height / 2, width, height));
+            xml += picture(10 + i, "logo" + std::to_string(i + 1), logo,
+                {is_rtl_ ? pptx::slide_width_mm * mm - start - width : start, 28 * mm - height / 2, width, height},
+                links);
             start += width + 8 * mm;
         }
         return xml;
@@ -316,6 +402,7 @@ private:
     std::string accent_;
     bool is_rtl_;
     ooxml::package_writer files_;
+    std::set<std::string> stored_images_;
     std::size_t slides_ = 0, charts_ = 0;
 };
 
@@ -325,10 +412,8 @@ ooxml::package results_presentation(const voice& in, const minutes& told) {
     const content::slide_outline outline = content::slide_outline_of(in, told);
     slide_writer slides(in, outline.cover);
     slides.add_title();
-    if (outline.summary) slides.add_summary(*outline.summary);
-    slides.add_swot(outline.swot);
-    for (const content::vote_slide& vote : outline.votes) slides.add_vote(vote);
-    for (const strategy_part& table : outline.tables) slides.add_table(table);
+    for (const content::outline_slide& slide : outline.slides)
+        std::visit([&](const auto& one) { slides.add_slide(one); }, slide);
     return std::move(slides).finish();
 }
 

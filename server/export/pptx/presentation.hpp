@@ -1,4 +1,5 @@
-// The results as a PowerPoint file: a title slide, each vote with an editable chart, the priorities and the plan. Pure.
+// The results as a PowerPoint file: a title slide, the presenter's slides, each vote with an editable chart, and the
+// plan. Pure.
 #pragma once
 
 #include "server/export/content/minutes.hpp"

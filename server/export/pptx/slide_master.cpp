@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include <cmath>
+#include <array>
 
 namespace sawt::exporting::pptx {
 
@@ -14,6 +15,7 @@ using namespace fmt::literals;
 namespace {
 
 constexpr int points_min = 8;
+constexpr std::array type_sizes{44, 36, 28, 24, 20, 16, 14, 12, 10};
 constexpr std::string_view no_text = "<a:p/>";
 
 std::string namespaces() {
@@ -78,7 +80,8 @@ std::string placed(const box& at) {
 int fitting_points(const std::vector<std::string>& paragraphs, const box& in, int points_max) {
     constexpr double mm_per_point = 25.4 / 72, character_width = 0.56, line_height = 1.2;  // the last two in ems
     const auto width = static_cast<double>(in.width - 6), height = static_cast<double>(in.height) - 2.6;
-    for (int points = points_max; points > points_min; --points) {
+    for (const int points : type_sizes) {
+        if (points > points_max) continue;
         const double em = points * mm_per_point;
         double lines = 0;
         for (const std::string& text : paragraphs)

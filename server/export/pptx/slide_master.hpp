@@ -24,7 +24,8 @@ inline constexpr std::string_view content_layout = "../slideLayouts/slideLayout2
 // The position and size, as the content of an <a:xfrm> or <p:xfrm>.
 std::string placed(const box& at);
 
-// The largest font size at which the text should fit. PowerPoint shrinks a text only after it has been edited.
+// The largest of a few font sizes at which the text should fit. PowerPoint shrinks a text only after it has been
+// edited.
 int fitting_points(const std::vector<std::string>& paragraphs, const box& in, int points_max);
 
 // A placeholder of a layout. Without `at`, it has the layout's position.

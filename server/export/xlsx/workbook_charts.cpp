@@ -4,6 +4,7 @@
 #include "server/export/ooxml/chart.hpp"
 #include "server/export/words.hpp"
 #include "server/export/xlsx/workbook_inside.hpp"
+#include "server/export/content/chart_text.hpp"
 
 #include <algorithm>
 #include <array>
@@ -150,7 +151,8 @@ lxw_row_t workbook::inside::add_chart(
     const auto bars = chart.is == result_chart::shape::stacked ? LXW_CHART_BAR_STACKED : LXW_CHART_BAR;
     lxw_chart* made = workbook_add_chart(book, is_plane ? LXW_CHART_SCATTER : bars);
     (is_plane ? draw_plane : draw_bars)(made, chart, {data_sheet.c_str(), top}, in.is_right_to_left());
-    chart_title_set_name(made, literal_text(chart.title).c_str());
+    const std::string omitted = exporting::omitted_responses_text(in, one, rows_max);
+    chart_title_set_name(made, literal_text(omitted.empty() ? chart.title : chart.title + "\n" + omitted).c_str());
     lxw_chart_font small{};
     small.size = 11;
     chart_title_set_name_font(made, &small);

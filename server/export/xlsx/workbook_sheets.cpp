@@ -102,7 +102,7 @@ void workbook::inside::write_decisions() {
         counted("weight");
         say(void_text(in, one));
         say(std::string(secrecy_name(in, one.plan.ballots)));
-        say(std::string(method_name(in, one.plan.method)));
+        say(std::string(method_name(in, one.plan)));
         for (const local_text* why : {&one.why.how, &one.why.decided, &one.why.margin, &one.why.tie, &one.why.robust})
             say(in.text(*why));
         say(std::string(content::turnout_basis_text(in, one)));
@@ -195,7 +195,7 @@ void workbook::inside::write_results() {
         for (const notice& each : one.notices)
             text(on, row++, 0, without_isolates(content::notice_text(in, each)),
                 each.prominence == notice_prominence::beside ? strong : plain);
-        text(on, row++, 0, method_name(in, one.plan.method));
+        text(on, row++, 0, method_name(in, one.plan));
         if (const std::string outcome = outcome_text(in, one); !outcome.empty())
             text(on, row++, 0, without_isolates(outcome), strong);
         if (one.has_result()) {
@@ -333,7 +333,7 @@ void workbook::inside::write_agenda() {
             in(one.kind == item_kind::vote        ? words::kind_vote
                     : one.kind == item_kind::swot ? words::kind_swot
                                                   : words::kind_slide));
-        if (one.kind == item_kind::vote) text(on, row, 3, method_name(in, one.method));
+        if (one.kind == item_kind::vote) text(on, row, 3, method_name(in, one));
         texts(one.title, strong);
         if (one.kind == item_kind::vote)
             text(on, row, static_cast<lxw_col_t>(4 + told.plan.languages.size()), one.params);

@@ -7,6 +7,8 @@ vote_purpose purpose_of(const item& vote) {
     return vote.in_favour.empty() ? vote_purpose::selection : vote_purpose::motion;
 }
 
+bool shows_check_code(const item& vote) { return decides(vote) || vote.ballots != secrecy::pseudonymous; }
+
 bool is_shown_as_adopted(const item& vote, const verdict& decided, std::string_view option) {
     return decided.adopts(option) && (vote.in_favour.empty() || option == vote.in_favour);
 }

@@ -1,0 +1,56 @@
+// The documents of a workshop that only asked for opinions.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { htmlText } from '../documents/html_text.mjs';
+import { slidesText, wordText } from '../documents/office_text.mjs';
+import { StrategyDay } from './strategy_day.mjs';
+
+const options = ['a', 'b', 'c'].map((id) => ({ id, text: `Option ${id}` }));
+const QUESTIONS = {
+  'Single choice': [{ method: 'plurality', options }, { choice: 'a' }],
+  'Multiple choice': [{ method: 'approval', options }, { approve: ['a', 'b'] }],
+  Ranking: [{ method: 'borda', options }, { ranking: ['b', 'a'] }],
+  Rating: [{ method: 'score', options, params: { min: 1, max: 5 } }, { scores: { a: 4 } }],
+  'Word cloud': [{ method: 'words' }, { words: ['trust'] }],
+  'Open answers': [{ method: 'words', as: 'cards' }, { words: ['Listen first'] }],
+};
+
+/** @param {object} [change] to the first question @param {object} [more] members of the agenda */
+async function documents(t, change, more) {
+  const items = Object.values(QUESTIONS).map(([vote], at) => ({
+    id: `q${at}`,
+    kind: 'vote',
+    title: `Question ${at}`,
+    decides: false,
+    ...vote,
+    ...(at === 0 && change),
+  }));
+  const day = await StrategyDay.open(t, { languages: ['en'], items, ...more });
+  for (const [at, [, ballot]] of Object.values(QUESTIONS).entries()) await day.holds(`q${at}`, Array(5).fill(ballot));
+  return {
+    word: wordText(await day.file('minutes.docx')),
+    slides: slidesText(await day.file('slides.pptx')),
+    report: htmlText(await day.file('report.html?annex=0')),
+  };
+}
+
+test('polls have the editor’s names, and nothing of a formal vote', async (t) => {
+  for (const [name, text] of Object.entries(await documents(t))) {
+    assert.doesNotMatch(text, /quorum|adopt|batch|check code|annex|signature/i, name);
+    for (const type of Object.keys(QUESTIONS)) assert.ok(text.includes(type), `${name}: ${type}`);
+  }
+});
+
+test('one decision brings back the signatures and its check code', async (t) => {
+  const { word, slides, report } = await documents(t, { decides: true });
+  for (const text of [word, report]) assert.match(text, /Name, position, signature/);
+  assert.match(word, /Annex: votes and check codes/);
+  assert.equal(slides.match(/Check code/g).length, 1);
+});
+
+test('signatories that the organiser named are printed', async (t) => {
+  const { word, report } = await documents(t, {}, { letterhead: { signs: ['The trainer'] } });
+  for (const text of [word, report]) assert.match(text, /\| The trainer \|/);
+});
