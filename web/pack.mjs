@@ -20,6 +20,7 @@ import { gzipSync } from 'node:zlib';
 import { CATALOGUE_FOLDER, catalogueFiles } from './build/catalogue_files.mjs';
 import { deskBundles, packagesOf } from './build/desk.mjs';
 import { assembly, depfile, table, writeIfChanged } from './build/embed.mjs';
+import { helpFiles } from './build/help.mjs';
 import { bundlePage, hashOf, withHashedNames } from './build/page.mjs';
 import { phoneFiles } from './build/phone.mjs';
 import { sources as wordSources } from './build/words.mjs';
@@ -31,6 +32,11 @@ const { gzipAsync } = createRequire(import.meta.url)('@gfx/zopfli');
 const web = dirname(fileURLToPath(import.meta.url));
 const pageNames = ['phone', 'stage', 'desk', 'records', 'check'];
 const lentCode = ['@noble/hashes', '@noble/curves', '@noble/ciphers', 'preact', 'd3-cloud', 'culori']; // packed into the pages
+const SAMPLE_FILES = {
+  'story.json': 'hebron-story.json',
+  'tour.json': 'hebron-sample.json',
+  'finished.jsonl': 'hebron-finished.jsonl',
+};
 const markLength = 10; // of a hash in a name: enough to tell versions apart
 
 /** @param {string} name @param {Buffer} plain @returns {Promise<Buffer>} */
@@ -225,6 +231,19 @@ for (const name of pageNames) {
   } catch (error) {
     fail(error.message);
   }
+}
+
+const help = await helpFiles(web, fonts.hashedNames).catch((error) => fail(error.message));
+sources.push(...help.sources);
+for (const { name, type, plain, styleHash } of help.files)
+  late.push(await packed(name, type, plain, { ...rarelyUsed(plain), styleHash, scriptHash: styleHash && "'none'" }));
+
+// For server/hall/sample.cpp. No address leads to them.
+for (const [name, file] of Object.entries(SAMPLE_FILES)) {
+  const path = join(web, '..', 'server', 'agendas', file),
+    plain = readFileSync(path);
+  sources.push(path);
+  late.push(await packed(`sample/${name}`, 'application/json', plain, rarelyUsed(plain)));
 }
 
 mkdirSync(out, { recursive: true });

@@ -41,6 +41,8 @@ const page* page_at(const request& asked) {
     if (path == "/desk" || is_code_under(path, "/desk/")) return find_page("desk");
     if (is_code_under(path, "/records/")) return find_page("records");
     if (path == "/check") return find_page("check");
+    if (path == "/help") return find_page("help/running-a-workshop");
+    if (path.starts_with("/help/")) return find_page(path.substr(1));
     if (path == "/counting-rules.txt") return find_page("counting-rules.txt");
     if (path == "/favicon.ico") return &mark_page;
     if (path.substr(0, 7) == "/fonts/" || path.substr(0, 3) == "/m/") return find_page(path.substr(1));

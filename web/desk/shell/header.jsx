@@ -7,6 +7,7 @@ import { ChecklistButton } from '../checklist/checklist.jsx';
 import { Button, Choice, ExternalLink, Icon } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { joinCode } from '../components/format.js';
+import { HelpLink } from '../components/help_link.jsx';
 import { Menu } from '../components/menu.jsx';
 import { Chip, LanguageSelect, UserText } from '../components/text.jsx';
 import { SaveStatus, UndoButtons } from '../prepare/prepare.jsx';
@@ -115,6 +116,7 @@ export function Header() {
             label={t('page_records')}
             href={nearby(pages?.records)}
           />
+          <HelpLink topic={ui.mode} />
           <LanguageSelect />
         </Menu>
       </div>
