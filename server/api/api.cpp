@@ -71,6 +71,7 @@ std::vector<route> api::route_table() {
         {get, "/plan/CODE", long_code, &api::plan, {.method_first = true, .online = true}},
         {get, "/api/workshops", viewer, &api::list_workshops},
         {post, "/api/workshops", manager, &api::found},
+        {post, "/api/sample", admin, &api::add_sample},
         {get, "/api/projects", viewer, &api::list_projects},
         {get, "/api/access", admin, &api::list_access},
         {post, "/api/workspaces", admin, &api::save_workspace},

@@ -64,7 +64,7 @@ private:
     bool is_desktop_client(const net::request& asked) const;
     std::optional<net::response> check_role(route_role role, const net::request& asked, const room_host* host);
 
-    route::handler number, metrics, plan, list_workshops, found, no_route;
+    route::handler number, metrics, plan, list_workshops, found, add_sample, no_route;
     route::handler replace_agenda, set_archived, delete_workshop, change_keys, download, download_ballots;
     route::handler export_progress, upload_image, image, get_roster, post_roster, download_attendance;
     route::handler hello, cast, results, whole_round, checkpoint, prove, prove_growth;

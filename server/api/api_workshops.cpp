@@ -1,6 +1,8 @@
 // The routes that list and create workshops, and change their planned date or workspace.
 #include "server/api/api.hpp"
 
+#include "server/hall/sample.hpp"
+
 #include <sawt/canonical.hpp>
 
 #include <nlohmann/json.hpp>
@@ -90,6 +92,18 @@ void api::found(const net::request& asked, room_host* /*unused*/, const answer& 
         auto placed = placement_of(asked);
         if (auto* refused = std::get_if<net::response>(&placed)) return done(std::move(*refused));
         answer_created(asked, rooms_.found(asked.body, false, std::get<0>(placed)), done);
+    });
+}
+
+void api::add_sample(const net::request& asked, room_host* /*unused*/, const answer& done) {
+    rooms_.in_background("", [this, asked, done] {
+        const auto added = add_sample_workshops(rooms_);
+        if (const auto* why = std::get_if<problem>(&added)) return answer_created(asked, *why, done);
+        const auto& [story, finished, tour] = std::get<sample_workshops>(added);
+        auto told = nlohmann::json::object();
+        for (const auto& [name, host] : {std::pair{"story", story}, {"finished", finished}, {"tour", tour}})
+            if (host != nullptr) told[name] = {{"code", host->code()}, {"keys", keys_json(host->identities()->keys())}};
+        done(with_keys(asked, told.dump(), 200));
     });
 }
 

@@ -23,7 +23,8 @@ struct log_options {
 
 struct serve_options : log_options {
     std::vector<std::string> agendas;
-    std::string edited;  // of a file that is other than its workshop: "keep" or "new"; "" asks
+    bool sample = false;  // add the built-in sample workshops
+    std::string edited;   // of a file that is other than its workshop: "keep" or "new"; "" asks
     std::string listen = "0.0.0.0:8080";
     std::string tls_certificate;
     std::string tls_key;

@@ -212,6 +212,9 @@ int serve(const serve_options& with, const desktop_hooks* desktop) {
     if (const auto replayed = rooms.replay_all(); const auto* why = std::get_if<hall::problem>(&replayed))
         return running ? stop(fail(1, why->text)) : fail(1, why->text);
     if (const int status = found_all(rooms, with); status != 0) return running ? stop(status) : status;
+    const auto sample = with.sample ? hall::add_sample_workshops(rooms) : hall::sample_workshops{};
+    if (const auto* why = std::get_if<hall::problem>(&sample))
+        return running ? stop(fail(1, why->text)) : fail(1, why->text);
     site.open(rooms,
         std::make_unique<hall::api>(rooms, std::get<std::string>(admin_key), server, app,
             with.public_url.empty() ? &online.access() : nullptr));
@@ -234,22 +237,22 @@ int serve(const serve_options& with, const desktop_hooks* desktop) {
         rooms.move_to(ways.now());
     });
 
-    nlohmann::json ready{{"listen", where}, {"url", base}};
-    if (desktop != nullptr) {
-        desktop->on_ready(ways.local_url());
-    } else if (is_service) {
-        std::cout << "Run `sawt keys` to print the workshops' links\n";
-    } else {
-        print_sheet(base, ways.local_url(), std::get<std::string>(admin_key), rooms.all());
-        if (const std::string advice = ways.advice(); !advice.empty()) std::cout << "  " << advice << "\n\n";
-        ready.update(keys_of(std::get<std::string>(admin_key), rooms.all()));
-    }
     if (awake && !awake->problem().empty())
         spdlog::warn(
             "cannot keep this computer awake ({}); turn off automatic sleep, because voting stops while it sleeps",
             awake->problem());
-    if (app == nullptr || !platform::is_terminal(platform::stream::output))
-        std::cout << "ready " << quoted_json(ready.dump()) << std::endl;
+    nlohmann::json ready{{"listen", where}, {"url", base}};
+    if (desktop != nullptr) {
+        desktop->on_ready(ways.local_url());
+        if (!platform::is_terminal(platform::stream::output)) print_ready_line(ready);
+    } else if (is_service) {
+        std::cout << "Run `sawt keys` to print the workshops' links\n";
+        print_ready_line(ready);
+    } else {
+        print_links({base, ways.local_url(), ways.advice(), std::get<std::string>(admin_key), rooms.all(),
+                        std::get<hall::sample_workshops>(sample)},
+            std::move(ready));
+    }
     if (!running) running.emplace(cores);
 
     for (auto asked = stop_asked.get_future(); asked.wait_for(std::chrono::seconds(1)) != std::future_status::ready;) {

@@ -57,6 +57,7 @@ void add_serve_command(CLI::App& app, int argc, char** argv, int& status) {
         ->add_option("--edited", served.edited,
             "If an agenda file was edited after people joined: keep the existing workshop, or create a new one")
         ->check(CLI::IsMember({"keep", "new"}));
+    serving->add_flag("--sample", served.sample, "Add the sample workshops, unless they are there already");
     serving->add_option("--listen", served.listen, "Address to listen on, HOST:PORT (port 0 picks a free port)")
         ->capture_default_str();
     add_log_options(*serving, served);

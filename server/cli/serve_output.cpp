@@ -3,6 +3,7 @@
 #include "server/cli/keys.hpp"
 #include "server/cli/terminal.hpp"
 #include "server/hall/join_sheet.hpp"
+#include "server/platform/process.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -10,6 +11,8 @@
 #include <iostream>
 
 namespace sawt::cli {
+
+namespace {
 
 nlohmann::json keys_of(const std::string& admin_key, const std::vector<std::shared_ptr<hall::room_host>>& rooms) {
     auto workshops = nlohmann::json::array();
@@ -22,22 +25,45 @@ nlohmann::json keys_of(const std::string& admin_key, const std::vector<std::shar
     return {{"admin_key", admin_key}, {"workshops", std::move(workshops)}};
 }
 
-void print_sheet(const std::string& base, const std::string& local_url, const std::string& admin_key,
-    const std::vector<std::shared_ptr<hall::room_host>>& rooms) {
-    const std::string& local_base = local_url.empty() ? base : local_url;
-    for (const auto& host : rooms) {
-        if (host->is_dormant()) continue;
-        const hall::addresses pages = hall::addresses_of(base, host->code(), host->identities()->keys());
-        const auto named = host->named();
-        for (const auto& [language, title] : named.title.by_language) std::cout << "\n  " << one_line(title);
-        std::cout << (named.sample ? "  [تجريبي / sample]" : "") << "\n\n" << std::flush;
-        terminal::unguarded() << hall::qr_for_terminal(pages.phone) << std::flush;
-        print_addresses(base, local_base, host->code(), host->identities()->keys(), host->signer());
-    }
-    if (std::ranges::any_of(rooms, [](const auto& host) { return host->is_dormant(); }))
+void print_workshop(const served_links& links, const std::string& local_base, const hall::room_host& host) {
+    const hall::addresses pages = hall::addresses_of(links.base, host.code(), host.identities()->keys());
+    const auto named = host.named();
+    for (const auto& [language, title] : named.title.by_language) std::cout << "\n  " << one_line(title);
+    std::cout << (named.sample ? "  [تجريبي / sample]" : "") << "\n\n" << std::flush;
+    terminal::unguarded() << hall::qr_for_terminal(pages.phone) << std::flush;
+    print_addresses(links.base, local_base, host.code(), host.identities()->keys(), host.signer());
+}
+
+}  // namespace
+
+void print_ready_line(const nlohmann::json& ready) { std::cout << "ready " << quoted_json(ready.dump()) << std::endl; }
+
+void print_links(const served_links& links, nlohmann::json ready) {
+    const std::string& local_base = links.local_url.empty() ? links.base : links.local_url;
+    const auto& [story, finished, tour] = links.sample;
+    auto listed = links.rooms;
+    for (const auto& sample : {story, finished, tour}) std::erase(listed, sample);
+    const bool has_dormant = std::erase_if(listed, [](const auto& host) { return host->is_dormant(); }) > 0;
+    for (const auto& host : listed) print_workshop(links, local_base, *host);
+    if (has_dormant)
         std::cout << "\n  Older, finished workshops are on the start page; `sawt keys` prints their links\n";
-    print_admin_address(local_base, admin_key);
-    if (local_base != base) std::cout << "  on another device, replace " << local_base << " with " << base << "\n\n";
+    if (story == nullptr || !listed.empty()) {
+        print_admin_address(local_base, links.admin_key);
+        if (local_base != links.base)
+            std::cout << "  on another device, replace " << local_base << " with " << links.base << "\n\n";
+    }
+    if (!links.advice.empty()) std::cout << "  " << links.advice << "\n\n";
+
+    ready.update(keys_of(links.admin_key, links.rooms));
+    if (story != nullptr) ready["sample"] = story->code();
+    const std::string link = story == nullptr && listed.size() == 1
+        ? hall::addresses_of(local_base, listed.front()->code(), listed.front()->identities()->keys()).desk
+        : local_base + "/desk#key=" + links.admin_key;
+    // A person reads the last line, and a program stops reading at `ready`.
+    const bool is_terminal = platform::is_terminal(platform::stream::output);
+    if (is_terminal) print_ready_line(ready);
+    std::cout << "\n  Open this link in your browser:\n\n  " << link << "\n\n" << std::flush;
+    if (!is_terminal) print_ready_line(ready);
 }
 
 }  // namespace sawt::cli

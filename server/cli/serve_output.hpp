@@ -2,16 +2,25 @@
 #pragma once
 
 #include "server/hall/room_host.hpp"
+#include "server/hall/sample.hpp"
 
 #include <nlohmann/json_fwd.hpp>
 
 namespace sawt::cli {
 
-// The keys in the `ready` line.
-nlohmann::json keys_of(const std::string& admin_key, const std::vector<std::shared_ptr<hall::room_host>>& rooms);
+struct served_links {
+    std::string base;       // for other devices
+    std::string local_url;  // for this one; may be empty
+    std::string advice;     // on the network; may be empty
+    std::string admin_key;
+    std::vector<std::shared_ptr<hall::room_host>> rooms;
+    hall::sample_workshops sample;  // the start page leads to these, so their links are not printed
+};
 
-// The QR code and links of each workshop that is not dormant. `local_url` may be empty.
-void print_sheet(const std::string& base, const std::string& local_url, const std::string& admin_key,
-    const std::vector<std::shared_ptr<hall::room_host>>& rooms);
+// For programs.
+void print_ready_line(const nlohmann::json& ready);
+
+// The QR code and links of each workshop that is not dormant, the `ready` line with the keys, and one link to open.
+void print_links(const served_links& links, nlohmann::json ready);
 
 }  // namespace sawt::cli

@@ -81,6 +81,11 @@ public:
     std::variant<transfer::import_result, transfer::file_problem> import_file(
         const transfer::checked_file& file, transfer::import_options options);
 
+    // The same for any way of importing, such as transfer::import_built_in_log.
+    using import_answer = std::variant<transfer::import_result, transfer::file_problem>;
+    import_answer import_with(const std::function<import_answer(const transfer::import_options&)>& importer,
+        transfer::import_options options = {});
+
     // How a file that was edited differs from what this workshop was made of, and whether it may still take it in.
     struct edit {
         std::vector<std::string> differences;  // none: it is the same

@@ -27,6 +27,11 @@ boost::system::result<log::news> news_of(const log::event_log& from, const trans
 
 std::variant<transfer::import_result, transfer::file_problem> hall::import_file(
     const transfer::checked_file& file, transfer::import_options options) {
+    return import_with([&](const auto& with) { return transfer::import_file(log_, file, with); }, std::move(options));
+}
+
+hall::import_answer hall::import_with(
+    const std::function<import_answer(const transfer::import_options&)>& importer, transfer::import_options options) {
     options.now = now_ms() / 1000;
     writer_.run([&] { options.deleted_codes = deleted_codes_; });
     const bool is_shared = log_.shared() != nullptr;  // then the log itself tells the news
@@ -42,7 +47,7 @@ std::variant<transfer::import_result, transfer::file_problem> hall::import_file(
         });
         return failed;
     };
-    auto outcome = transfer::import_file(log_, file, options);
+    auto outcome = importer(options);
     if (const auto* imported = std::get_if<transfer::import_result>(&outcome))
         if (!is_shared && imported->after == 0) open_imported(imported->code);
     return outcome;

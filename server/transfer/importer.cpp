@@ -15,6 +15,7 @@
 
 #include <algorithm>
 #include <array>
+#include <sstream>
 
 namespace sawt::transfer {
 
@@ -30,6 +31,8 @@ std::string random_key(std::size_t bytes) {
     randombytes_buf(raw.data(), raw.size());
     return core::to_base64url(raw);
 }
+
+core::workshop_keys new_keys() { return {random_key(16), random_key(16), random_key(16), random_key(32), ""}; }
 
 std::uint64_t roster_edition(const std::string& secrets) {
     const nlohmann::json edition = nlohmann::json::parse(secrets).value("roster_edition", nlohmann::json());
@@ -90,7 +93,7 @@ import_answer create_workshop(log::event_log& into, const checked_file& file,
     while (work.code.empty() || with.deleted_codes.contains(work.code) ||
         std::ranges::find(records, work.code, &log::workshop_record::code) != records.end())
         work.code = std::to_string(100000 + randombytes_uniform(900000));
-    core::workshop_keys keys{random_key(16), random_key(16), random_key(16), random_key(32), ""};
+    core::workshop_keys keys = new_keys();
     if (std::get<agenda>(read).rules.long_code) keys.long_code = random_key(12);
 
     workshop_made first{work.code, *agenda_text};
@@ -170,6 +173,25 @@ import_answer continue_workshop(
 std::string_view to_text(import_outcome outcome) {
     constexpr std::array<std::string_view, 4> names{"added", "updated", "unchanged", "created"};
     return names.at(static_cast<std::size_t>(outcome));
+}
+
+std::variant<import_result, file_problem> import_built_in_log(
+    log::event_log& into, const std::string& code, std::string_view lines, const import_options& with) {
+    const auto records = into.workshops();
+    if (!records) return storage_problem(records.error());
+    if (with.deleted_codes.contains(code) || std::ranges::count(*records, code, &log::workshop_record::code) > 0)
+        return import_result{import_outcome::unchanged, code};
+    workshop_import work;
+    work.code = code;
+    work.secrets = core::with_metadata(core::to_json_text(new_keys()), {with.workspace});
+    work.entries = [&](const workshop_import::entry_sink& to) {
+        std::istringstream all{std::string(lines)};
+        entry_number number = 0;
+        for (std::string line; std::getline(all, line);) to({++number, leaf_hash(line), line});
+        return boost::system::error_code{};
+    };
+    work.blobs = [](const workshop_import::blob_sink& /*to*/) { return boost::system::error_code{}; };
+    return store(into, work, {import_outcome::added, code}, with);
 }
 
 std::variant<import_result, file_problem> import_file(

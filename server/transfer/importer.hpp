@@ -34,4 +34,9 @@ struct import_options {
 std::variant<import_result, file_problem> import_file(
     log::event_log& into, const checked_file& file, const import_options& with);
 
+// Adds a log that is built into the program, with new keys. `lines` has one entry on each line. The outcome is
+// `unchanged` if its code is in use or was deleted.
+std::variant<import_result, file_problem> import_built_in_log(
+    log::event_log& into, const std::string& code, std::string_view lines, const import_options& with);
+
 }  // namespace sawt::transfer

@@ -36,11 +36,21 @@ export function socketAddress({ url, code, ready }) {
       );
     }
     url = `${new URL(line.url).protocol}//${reachable(line.listen)}`;
-    code ??= line.workshops[0]?.code;
+    code ??= line.sample ?? line.workshops[0]?.code;
   }
   if (!/^\d{6}$/.test(code ?? '')) throw new Error('name a workshop: --code and its six digits');
   const at = new URL(url);
   if (!isOwn(at.hostname))
     throw new Error(`${at.hostname} is not this machine; bots vote only on a server that runs here`);
   return `${at.protocol === 'https:' ? 'wss' : 'ws'}://${at.host}/ws/${code}`;
+}
+
+/** The same, but follows the sample to its new code if it was started again. @param {Parameters<typeof socketAddress>[0]} wanted */
+export async function currentAddress(wanted) {
+  const address = socketAddress(wanted),
+    line = wanted.url || wanted.code ? {} : JSON.parse(readFileSync(wanted.ready, 'utf8'));
+  if (!line.sample || !address.startsWith('ws:')) return address;
+  const request = { method: 'POST', headers: { Authorization: `Bearer ${line.admin_key}` } },
+    answer = await fetch(`http://${new URL(address).host}/api/sample`, request).catch(() => null);
+  return answer?.ok ? socketAddress({ ...wanted, code: (await answer.json()).story?.code }) : address;
 }

@@ -4,7 +4,7 @@
 
 import { parseArgs } from 'node:util';
 
-import { socketAddress } from './address.mjs';
+import { currentAddress } from './address.mjs';
 import { fraction } from './ballots.mjs';
 import { Voter } from './voter.mjs';
 
@@ -13,9 +13,10 @@ const usage = `usage: node tests/load/bots.mjs --voters N [--ready FILE | --url 
   --over SECONDS     they join within this time (default: 20 a second, from 3 to 60 s)
   --pace FACTOR      1 is how people think; 0.1 is ten times as fast
   --seconds SECONDS  stop by itself
+  --lang ar|en|fr    the language in which they write in the sample workshop (default: that of LANG, else English)
   --seed WORD        the same word gives the same people`;
 
-function readArguments() {
+async function readArguments() {
   const { values } = parseArgs({
     options: {
       voters: { type: 'string' },
@@ -25,6 +26,7 @@ function readArguments() {
       over: { type: 'string' },
       pace: { type: 'string', default: '1' },
       seconds: { type: 'string' },
+      lang: { type: 'string', default: (process.env.LANG ?? '').slice(0, 2) },
       seed: { type: 'string', default: 'sawt' },
     },
   });
@@ -36,17 +38,18 @@ function readArguments() {
   const count = number('voters', 1, votersMax);
   return {
     count: Math.floor(count),
-    address: socketAddress(values),
+    address: await currentAddress(values),
     pace: number('pace', 0.01, 10),
     overMs: 1000 * (values.over ? number('over', 0, 600) : Math.min(60, Math.max(3, count / 20))),
     seconds: values.seconds ? number('seconds', 1, 86400) : Infinity,
     seed: values.seed,
+    lang: values.lang,
   };
 }
 
 let asked;
 try {
-  asked = readArguments();
+  asked = await readArguments();
 } catch (error) {
   console.error(`bots: ${error.message}\n${usage}`);
   process.exit(2);
@@ -115,7 +118,13 @@ const voters = Array.from({ length: asked.count }, (_, i) => {
     events[what](detail);
   };
   const voter = new Voter(
-    { url: asked.address, name, pace: asked.pace, lang: languages(fraction(name, 'lang')) },
+    {
+      url: asked.address,
+      name,
+      pace: asked.pace,
+      lang: languages(fraction(name, 'lang')),
+      sample: { number: i, lang: asked.lang },
+    },
     tell,
   );
   voter.start(fraction(name, 'arrives') * asked.overMs);

@@ -6,6 +6,7 @@ import http from 'node:http';
 import https from 'node:https';
 
 import { need } from '../support/packages.mjs';
+import { isStory, sampleBallot, sampleGroup } from '../../web/desk/sample/story.js';
 import { ballotOf, fraction, groupOf } from './ballots.mjs';
 
 const WebSocket = need('ws');
@@ -38,10 +39,12 @@ export class Voter {
   #cameAt = 0;
   #stopped = false;
   #attempts = 0;
+  #sample = null; // `options.sample`, in the sample workshop
   #random;
 
   /**
-   * @param {{url: string, name: string, pace: number, lang: string}} options url is ws://HOST:PORT/ws/CODE
+   * @param {{url: string, name: string, pace: number, lang: string, sample?: {number: number, lang: string}}} options url is
+   *   ws://HOST:PORT/ws/CODE; `sample`: which of the sample workshop's participants this is, and the language that it writes in
    * @param {(what: string, detail?: object) => void} tell
    */
   constructor(options, tell) {
@@ -173,9 +176,11 @@ export class Voter {
     this.#tell('connected');
     this.#attempts = 0;
     this.#token = you.token;
+    const ids = workshop.items.map(({ id }) => id);
+    if (isStory(workshop, ids)) this.#sample = this.#options.sample ?? null;
     if (!you.group && !this.#group && workshop.groups.length > 0) {
       this.#later(this.#options.pace * (1000 + 3000 * this.#random()), () => {
-        this.#group = groupOf(this.#name, workshop.groups);
+        this.#group = this.#sample ? sampleGroup(this.#sample.number) : groupOf(this.#name, workshop.groups);
         this.#hello();
       });
       return;
@@ -191,7 +196,7 @@ export class Voter {
     this.#items.set(item.id, item);
     const key = `${item.id}/${item.round}`;
     if (item.status !== 'open' || item.kind !== 'vote' || this.#rounds.has(key)) return;
-    if (this.#is('never')) return;
+    if (this.#is('never') && !this.#sample) return;
     this.#rounds.set(key, {});
     this.#later(thinkingTime(this.#random, this.#options.pace), () => this.#vote(key, 0));
   }
@@ -200,7 +205,10 @@ export class Voter {
     const [itemId, round] = key.split('/');
     const item = this.#items.get(itemId);
     if (item?.status !== 'open' || item.round !== Number(round)) return;
-    const ballot = this.#is('abstains', itemId) ? {} : ballotOf(this.#name, this.#group, item, mood);
+    const prepared =
+      this.#sample && sampleBallot(this.#sample.number, item, this.#sample.lang, new Date().getFullYear());
+    if (prepared && mood > 0) return;
+    const ballot = prepared ?? (this.#is('abstains', itemId) ? {} : ballotOf(this.#name, this.#group, item, mood));
     if (ballot === null) return;
     if (item.secrecy === 'named' && !this.#givesName) {
       this.#givesName = true;

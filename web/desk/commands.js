@@ -9,6 +9,7 @@ import { isSealed } from '../shared/secrecy.js';
 import { itemsInOrder } from '../shared/store.js';
 import { createCarrying } from './ideas/carry_commands.js';
 import { upcomingStep } from './present/next_step.js';
+import { sampleStep } from './sample/steps.js';
 import { COLLECT_SECONDS, isCollecting, promisesToCollect } from './state/collecting.js';
 import { isWaitingForOptions, neighbour, turned } from './state/steps.js';
 import {
@@ -130,8 +131,8 @@ export function createCommands(desk, dialogs) {
   const carrying = createCarrying(desk, dialogs, { show, open });
 
   function step() {
-    const of_survey = surveyStep(desk);
-    if (of_survey) return void of_survey.run();
+    const special = surveyStep(desk) ?? sampleStep(desk);
+    if (special) return void special.run();
     const { state } = desk,
       item = currentItem(state, desk.ui);
     if (isCarrying(state, desk.ui)) {

@@ -12,7 +12,7 @@
 //                 next, show, round, round-sure, previous, forward, return; show-item, show-groups, show-join, show-black, qr, freeze;
 //                 countdown, countdown-SECONDS, countdown-start, countdown-more, countdown-stop, then-warn, then-close;
 //                 mode-NAME, select, quick-question, method-NAME, save, save-open, edit, amend, ask-again, make-anonymous;
-//                 Prepare: add, add-KIND (first-add-KIND in an empty agenda), paste-agenda, undo, redo, duplicate-item, remove, remove-sure,
+//                 Prepare: add, add-KIND (first-add-KIND in an empty agenda), more-methods, paste-agenda, undo, redo, duplicate-item, remove, remove-sure,
 //                 setting-NAME, results-NAME, option-details, toggle-shuffle, toggle-plain, toggle-weights, discard, preview-projector, preview-phone,
 //                 edit-in-LANG, translations, confirm-translation, same-meaning, make-original, save-translations, open-translations,
 //                 open-agenda-file, pasted-kind, split-pasted, join-pasted, reverse-scale, checklist, clean-start;
@@ -27,6 +27,7 @@
 //                 finish-draft, details;
 //                 the start page: a template's id (quick-poll, cluster-day, blank, …), new-workshop, agenda-file, unlock, enter, rehearse,
 //                 workshop-menu, and in it duplicate, download-agenda, archive, unarchive, delete; a rehearsal: add-simulated, stop-simulated, keep-edits, discard-rehearsal;
+//                 the sample: sample-run, sample-read, sample-word, sample-tour, add-simulated, sample-finished, sample-restart; help;
 //                 decks: import-deck, deck-choose, deck-save, deck-replace, deck-remove, select-page, vote-after; images:
 //                 image-choose, image-remove; categories-PRESET, category-add, category-remove; the side panel: side-agenda (turnout), side-people,
 //                 side-questions, qa-enable, qa-mode-MODE, qa-filter-STATE, qa-approve, qa-show, qa-answered, qa-hide, next-question;
@@ -42,7 +43,7 @@
 //   [data-idea]   a text in the hand of who sorts ideas; [data-term] a row beside it, with data-is (free, held, elsewhere), data-chosen
 //   [data-option], [data-group], [data-fact] (connected, behind, saving, link, latency), [data-dialog]
 
-import { words } from '#words/phone/scores+costs+plan+core+result+sheet+notices+notice_details+swot+pages+wall+verbs+desk+start+samples+downloads';
+import { words } from '#words/phone/scores+costs+plan+core+result+sheet+notices+notice_details+swot+pages+methods+wall+verbs+desk+start+samples+downloads';
 import { createI18n } from '../shared/i18n.js';
 import { nearestLang } from '../shared/language_choice.js';
 import { keyOfPage } from '../shared/page_keys.js';

@@ -14,6 +14,7 @@ import { outcomesOf } from '../ideas/outcomes.js';
 import { tiedIn } from '../ideas/runoff.js';
 import { sourceOf } from '../ideas/source_changes.js';
 import { hasProgress } from '../projects/progress.js';
+import { sampleStep } from '../sample/steps.js';
 import { isSurvey } from '../survey/survey.js';
 import { surveyStep } from '../survey/survey_step.js';
 import { isCollecting } from '../state/collecting.js';
@@ -26,8 +27,8 @@ import { upcomingStep } from './next_step.js';
 /** The natural step. @param {Desk} desk @param {Item | null} item @returns {ButtonProps | null} */
 export function primary(desk, item) {
   const { state, ui, commands } = desk;
-  const of_survey = surveyStep(desk);
-  if (of_survey) return of_survey;
+  const special = surveyStep(desk) ?? sampleStep(desk);
+  if (special) return special;
   if (ui.carry?.meant && isCarrying(state, ui)) return { ...taking(desk, ui.carry), id: 'primary', cap: 'Space' };
   const next = upcomingStep(state, ui, item);
   if (!next) return null;

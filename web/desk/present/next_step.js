@@ -9,6 +9,7 @@ import { mergesNext } from '../ideas/merge_step.js';
 import { dueRunoff, hasItsTie, isRunoffDue, tiedIn } from '../ideas/runoff.js';
 import { awaitsSource, changesOf, dependantsOf, sourceOf } from '../ideas/source_changes.js';
 import { questionStep } from '../questions/question_step.js';
+import { isStory } from '../sample/story.js';
 import { isShown, isWaitingForOptions, turned } from '../state/steps.js';
 import { isCarrying, outcomeKey } from '../state/ui.js';
 
@@ -47,7 +48,9 @@ export function upcomingStep(state, ui, item) {
   }
   if (!is_shown) return show(item);
   if (!day.isDetour(item) && mergesNext(state, ui)(item)) return { do: 'merge', item: item.id };
-  return turned(stage, ui.seen, 1) ?? day.followUp(item) ?? day.leave(item);
+  // The sample does not stop at each project, so that it stays short.
+  const seen = isStory(state.workshop, state.order) && !stage.option ? { ...ui.seen, posters: [] } : ui.seen;
+  return turned(stage, seen, 1) ?? day.followUp(item) ?? day.leave(item);
 }
 
 /** @param {State} state @param {import('../ideas/carry.js').Carry} carry */
@@ -113,7 +116,7 @@ function createDay(state, passed) {
       outdated = dependants.find((other) => changesOf(state, other) && !passed.includes(updateKey(state, other)));
     if (outdated) return { do: 'update', item: outdated.id };
     const is_needed = dependants.some(isWaitingForOptions) || tiedIn(state, item).length > 0;
-    const offers = isToCarry(state, item) && !passed.includes(outcomeKey(item)) && (is_needed || !isDetour(item));
+    const offers = is_needed && isToCarry(state, item) && !passed.includes(outcomeKey(item));
     return offers ? { do: 'carry', item: item.id } : null;
   }
 

@@ -205,14 +205,17 @@ for (const method of ['pb_greedy', 'pb_mes', 'seq_pav', 'seq_phragmen']) ballots
  * @param {Item} item
  * @param {string[]} sayings what people write, where they write
  * @param {number} mood another number is another mind
+ * @param {Map<string, number>} [wants] how much each option is wanted, in place of random wishes
  * @returns {Ballot|null} null for a method that is not known here
  */
-export function ballotOf(voter, group, item, sayings, mood = 0) {
+export function ballotOf(voter, group, item, sayings, mood = 0, wants = undefined) {
   const make = ballots[item.method ?? ''];
   const options = item.options ?? [];
   if (!make || (options.length === 0 && item.method !== 'words')) return null;
   const vote = { id: item.id, options, params: item.params ?? {} };
-  const wanted = wishes(voter, group, vote, mood);
+  const wanted = wants
+    ? [...wants].map(([id, want]) => ({ id, want })).sort((a, b) => b.want - a.want)
+    : wishes(voter, group, vote, mood);
   return make({ voter, group, item: vote, mood, wanted, sayings, chance: (word) => fraction(voter, item.id, word) });
 }
 

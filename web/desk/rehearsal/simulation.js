@@ -1,10 +1,11 @@
-// Runs a rehearsal's simulated participants from the console. They use the public protocol like any phone: ballots go
+// Runs the simulated participants of a rehearsal or the sample from the console. They use the public protocol like any phone: ballots go
 // by HTTP, and a socket that only says hello makes them count as connected.
 
 import { randomId } from '../../shared/random_id.js';
 import { itemsInOrder } from '../../shared/store.js';
 import { openStorage } from '../../shared/storage.js';
 import { HELLO, REST, SUBPROTOCOL } from '../../shared/wire.js';
+import { isStory, sampleBallot, sampleGroup } from '../sample/story.js';
 import { answersOf, surveyAnswers } from './answers.js';
 import { fraction, groupOf } from './ballots.js';
 import { questionMessages } from './questions.js';
@@ -22,6 +23,8 @@ const TICK_MS = 200;
 const RETRY_MS = 2000;
 /** Answers are spread over a few seconds, so that the facilitator sees the result grow. */
 const THINKING_MS = { least: 500, spread: 6000 };
+/** Someone who tries the sample presses Space again soon. */
+const SAMPLE_THINKING_MS = { least: 0, spread: 1500 };
 
 /**
  * The count and the participants' identities are kept in the browser, so a reload continues with the same people.
@@ -52,7 +55,10 @@ export function createSimulation(code, i18n, getState) {
   function participant(index) {
     const token = seed + index.toString(16).padStart(8, '0');
     const name = i18n.t('simulated_name', { number: index + 1 });
-    return { index, token, name, group: groupOf(token, getState().workshop?.groups ?? []) };
+    const { workshop, order } = getState(),
+      groups = workshop?.groups ?? [],
+      has_sample_group = isStory(workshop, order) && groups.some(({ id }) => id === sampleGroup(index));
+    return { index, token, name, group: has_sample_group ? sampleGroup(index) : groupOf(token, groups) };
   }
 
   /** @param {string} work @param {Participant} who @param {string} route @param {object} message */
@@ -97,10 +103,14 @@ export function createSimulation(code, i18n, getState) {
   /** @param {Participant} who @param {Item} item */
   function answer(who, item) {
     const work = `${item.id}/${item.round}/${who.index}`;
-    if (!isDue(work, THINKING_MS.least + THINKING_MS.spread * fraction(who.token, work))) return;
+    const { order, workshop } = getState(),
+      is_story = isStory(workshop, order),
+      thinking = is_story ? SAMPLE_THINKING_MS : THINKING_MS;
+    if (!isDue(work, thinking.least + thinking.spread * fraction(who.token, work))) return;
     due.set(work, Infinity);
-    const { order, workshop } = getState();
-    const all = answersOf(who, count, item, sampleTexts(i18n), new Date().getFullYear());
+    const year = new Date().getFullYear(),
+      prepared = is_story && sampleBallot(who.index, item, i18n.lang, year);
+    const all = prepared ? [prepared] : answersOf(who, count, item, sampleTexts(i18n), year);
     const answers = workshop?.self_paced ? surveyAnswers(who, order.indexOf(item.id) / order.length, item, all) : all;
     for (const [n, ballot] of answers.entries()) {
       // The same id after a retry or a reload, so that the ballot is counted once.
@@ -119,7 +129,7 @@ export function createSimulation(code, i18n, getState) {
 
   function tick() {
     const state = getState();
-    if (!state.workshop?.rehearsal || state.workshop.archived) return;
+    if (!(state.workshop?.rehearsal || isStory(state.workshop, state.order)) || state.workshop?.archived) return;
     const open = itemsInOrder(state).filter(({ status }) => status === 'open');
     const questions = sampleTexts(i18n)('questions');
     for (let index = 0; index < count && requests < REQUESTS_MAX; index += 1) {

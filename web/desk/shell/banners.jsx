@@ -7,6 +7,8 @@ import { SourceWarning } from '../present/source_warning.jsx';
 import { Warning } from '../present/warning.jsx';
 import { trackButtons } from '../projects/track_buttons.js';
 import { RehearsalBar } from '../rehearsal/bar.jsx';
+import { SampleBar } from '../sample/bar.jsx';
+import { isStory } from '../sample/story.js';
 import { closeNowButton } from '../present/actions.js';
 import { isCollecting } from '../state/collecting.js';
 import { missingWords, turnoutOf } from '../state/turnout.js';
@@ -19,7 +21,11 @@ export function Banners() {
   const unarchive = { act: 'unarchive', label: t('unarchive'), run: () => desk.perform({ do: 'unarchive' }) };
   return (
     <section class="banners" aria-label={t('warnings')}>
-      {state.workshop?.rehearsal && <RehearsalBar />}
+      {state.workshop?.rehearsal ? (
+        <RehearsalBar />
+      ) : (
+        isStory(state.workshop, state.order) && !state.workshop?.archived && <SampleBar />
+      )}
       <div role="status">
         {state.workshop?.archived && (
           <Banner data-part="archived" text={t('archived_about')} list={[...trackButtons(desk), unarchive]} />

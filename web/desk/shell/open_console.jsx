@@ -17,6 +17,7 @@ import { createEditor } from '../prepare/editor.js';
 import { loadStockTexts, stockMessage } from '../editor/stock_texts.js';
 import { createQuestionList } from '../questions/question_list.js';
 import { createSimulation } from '../rehearsal/simulation.js';
+import { followConsoleLanguage } from '../sample/steps.js';
 import { createActs } from '../state/acts.js';
 import { createOlderTallies } from '../state/older_tallies.js';
 import { currentItem, firstUi } from '../state/ui.js';
@@ -128,6 +129,7 @@ export function openConsole({ root, code, key, i18n, storage, theme }) {
 
   function welcome() {
     acts.resend();
+    followConsoleLanguage(desk, false);
     if (hasNewKeys()) desk.dialogs.addresses(); // the other pages need their new links
     socket.send({ type: PING, t: performance.now() });
   }
@@ -166,7 +168,10 @@ export function openConsole({ root, code, key, i18n, storage, theme }) {
     if (ui.selected !== null && !store.state.items[ui.selected]) ui = { ...ui, selected: null };
   }
 
+  let lang = i18n.lang;
   i18n.subscribe(() => {
+    if (lang !== i18n.lang) followConsoleLanguage(desk, true);
+    lang = i18n.lang;
     socket.hello();
     draw();
   });

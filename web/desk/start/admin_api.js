@@ -147,6 +147,8 @@ export function createAdminApi(i18n, admin_key) {
     create: (agenda, placement = {}) => read(`/workshops${queryOf(placement)}`, agenda),
     /** @param {{copy: string, id: string, as?: CopyAs, title?: T, rehearsal?: boolean}} wanted @param {Placement} [placement] @returns {Promise<Access>} */
     copy: (wanted, placement = {}) => post(`/workshops${queryOf(placement)}`, wanted),
+    /** @returns {Promise<Partial<Record<import('../sample/open_sample.js').SampleName, Access>>>} */
+    sample: () => post('/sample', {}),
     /** @param {string} code @param {{planned?: string, workspace?: string}} changes */
     changeDetails: (code, changes) => post(`/workshops/${code}/details`, changes),
     /** @param {string} code @returns {Promise<import('./viewer_results.jsx').Revealed>} */

@@ -8,9 +8,11 @@ import { cleanPasted } from '../../shared/text_input.js';
 import { Button, IconButton } from '../components/button.jsx';
 import { HostContext, useI18n } from '../components/context.js';
 import { TextField } from '../components/fields.jsx';
+import { HelpLink } from '../components/help_link.jsx';
 import { useRefresh } from '../components/hooks.js';
 import { Mark } from '../components/mark.jsx';
 import { Chip, ErrorText, LanguageSelect, Note } from '../components/text.jsx';
+import { SamplePanel } from '../sample/start_panel.jsx';
 import { ProjectsPage } from '../tracking/projects_page.jsx';
 import { AccessPage } from '../workspaces/access_page.jsx';
 import { nameOfWorkspace } from '../workspaces/names.js';
@@ -67,6 +69,7 @@ function Page({ page, theme }) {
           <Button act="access-links" label={t('access_links')} tone="quiet" run={() => page.go({ view: 'links' })} />
         )}
         {app && <AppButtons page={page} />}
+        <HelpLink topic="start" />
         <LanguageSelect />
         <IconButton
           act="theme"
@@ -101,6 +104,8 @@ function Content({ page, all }) {
   const workshops = all.filter((one) => !place.workspace || one.workspace === place.workspace),
     shown = workspaces.length === 1 ? workspaces[0] : workspaces.find(({ id }) => id === place.workspace),
     is_projects = place.view === 'projects',
+    has_sample = role === 'admin' && !is_projects && !place.workspace,
+    is_new = all.every(({ sample }) => sample),
     // Someone with one laptop has only the unnamed default workspace.
     heading = shown ? (workspaces.length > 1 || shown.name) && nameOfWorkspace(i18n, shown) : t('workspaces_all');
   return (
@@ -110,6 +115,7 @@ function Content({ page, all }) {
           <bdi>{heading}</bdi>
         </h2>
       )}
+      {has_sample && is_new && <SamplePanel page={page} is_first />}
       {(is_projects || all.some((one) => one.group_work)) && <Tabs page={page} />}
       {is_projects && (
         <ProjectsPage
@@ -123,6 +129,7 @@ function Content({ page, all }) {
       {!is_projects && workshops.length > 0 && <WorkshopList key={place.workspace} page={page} workshops={workshops} />}
       {!is_projects && role === 'viewer' && workshops.length === 0 && <p class="soft">{t('start_empty')}</p>}
       {!is_projects && role !== 'viewer' && <NewWorkshop page={page} is_first={all.length === 0} />}
+      {has_sample && !is_new && <SamplePanel page={page} />}
     </>
   );
 }

@@ -13,7 +13,7 @@ const PAGE_ROWS = 20;
 /** With more, the form for a new workshop is out of sight. */
 const ROWS_ABOVE_FORM = 3;
 
-function goToForm() {
+export function goToForm() {
   const form = document.getElementById('new-workshop');
   form?.scrollIntoView();
   /** @type {HTMLElement | null | undefined} */ (form?.querySelector(':checked'))?.focus({ preventScroll: true });
