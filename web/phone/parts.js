@@ -62,10 +62,10 @@ export function createCode(name) {
   return {
     root,
     /** @param {I18n} i18n @param {string|null|undefined} text nothing hides the line */
-    update(i18n, text) {
+    update(i18n, text, is_shown = true) {
       setText(word, i18n.t(name));
       setText(code, text ?? '');
-      setShown(root, !!text);
+      setShown(root, !!text && is_shown);
     },
   };
 }

@@ -8,12 +8,20 @@ import { itemsInOrder } from './store.js';
 /** @param {Vote} vote @returns {Purpose} */
 export const purposeOf = ({ decides, in_favour }) => (!decides ? 'poll' : in_favour ? 'motion' : 'selection');
 
+/** An anonymous poll has its check code only where a log is verified. @param {Vote & {secrecy?: string}} vote */
+export const showsCheckCode = ({ decides, secrecy }) => !!decides || secrecy === 'secret' || secrecy === 'named';
+
 /** The recorded role, or the one that the server assumes. @param {import('./wire.js').Item} item */
 export const roleOf = ({ role, assumed_role }) => role ?? assumed_role;
 
 /** Whether the workshop has a strategy besides its minutes. @param {import('./store.js').State} state */
 export const hasStrategy = (state) =>
   itemsInOrder(state).some((item) => roleOf(item) === 'priorities' || item.form?.ballot === 'sheets');
+
+/** Whether a vote that was held has a check code, or there is a strategy. @param {import('./store.js').State} state */
+export const hasCheckCodes = (state) =>
+  hasStrategy(state) ||
+  itemsInOrder(state).some((item) => showsCheckCode(item) && (item.status !== 'waiting' || item.round > 1));
 
 /** The key of an export's name. @param {string} format @param {import('./store.js').State} state */
 export const fileKeyOf = (format, state) =>

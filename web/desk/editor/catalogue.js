@@ -261,6 +261,12 @@ export function kindOf(method, item) {
   );
 }
 
+/** Sentences on cards. Every other question type has the name of its method. */
+export const OPEN_ANSWERS = 'open_answers';
+
+/** @param {{method?: string, as?: string}} vote */
+export const questionType = ({ method = '', as }) => (method === 'words' && as === 'cards' ? OPEN_ANSWERS : method);
+
 /** @param {Pick<Kind, 'ballot'>} kind */
 export const hasCosts = ({ ballot }) => ballot === 'budget';
 /** @param {Pick<Kind, 'ballot'>} kind */

@@ -31,7 +31,7 @@ const LABELS = {
 function theirValue(i18n, { path: [field, part], theirs }) {
   if (theirs === undefined) return i18n.t('conflict_removed');
   if (typeof theirs === 'number') return i18n.number(theirs);
-  if (field === 'method') return i18n.t(`kind_${theirs.method}`, {}, theirs.method);
+  if (field === 'method') return i18n.t(`name_${theirs.method}`, {}, theirs.method);
   if (field === 'secrecy') return i18n.t(`secrecy_${theirs}`);
   return ['title', 'note', 'speaker_note', 'options', 'lines', 'groups', 'letterhead'].includes(field) &&
     part !== 'logo'

@@ -1,7 +1,6 @@
 // The workshop itself while it is being written: title, languages, groups and the few settings, from what the server tells to the
 // fields of the form, and back to the members of an agenda file that are other now. Pure.
 
-import { LANGS } from '../../shared/languages.js';
 import { westernDigits } from '../../shared/numbers.js';
 import { imageDraft, imageOf } from '../images/image_draft.js';
 import { withAnotherLanguage } from '../settings/language_list.js';
@@ -44,7 +43,7 @@ const SIGNS = 6; // beside each other on a page
 /** A workshop that is not there yet. @returns {HeadDraft} */
 export function newHead() {
   const settings = { weigh: false, digits: 'latn', required: true, limit: String(LIMIT) };
-  return { title: '', languages: [...LANGS], chosen: false, groups: [], logos: [], accent: '', ...settings };
+  return { title: '', languages: [], chosen: false, groups: [], logos: [], accent: '', ...settings };
 }
 
 /** @param {Lang} lang @param {Lang[]} languages */

@@ -250,7 +250,7 @@ function NewVoteFields({ choices, vote, invalid }) {
         onChange={(method) => commands.sayCarry({ method })}
         options={FAMILIES.filter(({ kinds }) => kinds.some(hasOptions)).map(({ family, kinds }) => [
           t(`family_${family}`),
-          kinds.filter(hasOptions).map(({ method }) => [method, t(`kind_${method}`)]),
+          kinds.filter(hasOptions).map(({ method }) => [method, t(`name_${method}`)]),
         ])}
       />
       {form.fields.some(({ name }) => name === 'seats') && (

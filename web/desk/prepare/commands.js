@@ -8,7 +8,7 @@ import { definitionOf } from '../editor/item_definition.js';
 import { QUESTIONS_MAX, isSurvey, surveyQuestions } from '../survey/survey.js';
 import { QUARTERS } from '../../shared/quarters.js';
 import { QUESTIONS, build } from './item_draft.js';
-import { newVote } from './paste_options.js';
+import { newQuestion } from './paste_options.js';
 import { isLocked } from './undo.js';
 
 const OFFER_MS = 8000;
@@ -42,10 +42,10 @@ function add(desk, value) {
   desk.editor.begin({ ...value, id: newId(value.kind) }, desk.editor.selected());
 }
 
-/** @param {Desk} desk @param {string} [method] */
-export function addVote(desk, method = 'plurality') {
+/** @param {Desk} desk @param {string} [type] of the question */
+export function addVote(desk, type = 'plurality') {
   add(desk, {
-    ...newVote(method),
+    ...newQuestion(type),
     ...(isSurvey(desk.state) && { results: 'hidden', batch: undefined, decides: false }),
   });
 }

@@ -1,9 +1,9 @@
 // The name and the icon of each kind of item.
 
-import { kindOf } from '../editor/catalogue.js';
+import { OPEN_ANSWERS, kindOf, questionType } from '../editor/catalogue.js';
 
-/** The methods that are offered first, under plain names. */
-export const COMMON_METHODS = ['plurality', 'approval', 'dots', 'borda', 'score', 'words'];
+/** The question types that are offered first. */
+export const COMMON_TYPES = ['plurality', 'approval', 'dots', 'borda', 'score', 'words', OPEN_ANSWERS];
 
 const ring = (/** @type {number} */ x, /** @type {number} */ y, r = 2.5) =>
   `M${x - r} ${y}a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0`;
@@ -20,6 +20,7 @@ const ICONS = {
   pairs: 'M3 7h7v10H3zM14 7h7v10h-7z',
   budget: `M2.500 6.500h19v11h-19z${ring(12, 12)}M6 12v.1M18 12v.1`,
   texts: 'M7 18a4 4 0 0 1-.5-8 5.500 5.500 0 0 1 10.700-.9A4.500 4.500 0 0 1 17 18z',
+  [OPEN_ANSWERS]: 'M4 4h16v13h-9l-4 4v-4H4zM8 9h8M8 12.500h5',
   sheets: 'M6 3h9l4 4v14H6zM9.500 12h6M9.500 16h6',
   slide: 'M4 5h16v12H4zM8 9.500h8M8 13h5M12 17v3',
   swot: 'M4 4h7v7H4zM13 4h7v7h-7zM4 13h7v7H4zM13 13h7v7h-7z',
@@ -34,11 +35,12 @@ export function typeOf(item) {
   return item.deck ? 'deck' : item.questions === undefined ? item.kind : 'questions';
 }
 
+/** @param {I18n} i18n @param {string} type of a question */
+export const typeName = (i18n, type) => i18n.t(`name_${type}`, {}, type);
+
 /** @param {I18n} i18n @param {Definition} item */
 export function kindName(i18n, item) {
-  const { method } = item;
-  if (item.kind === 'vote')
-    return COMMON_METHODS.includes(method) ? i18n.t(`common_${method}`) : i18n.t(`kind_${method}`, {}, method);
+  if (item.kind === 'vote') return typeName(i18n, questionType(item));
   return i18n.t({ questions: 'qa_slide', swot: 'kind_swot' }[typeOf(item)] ?? 'kind_slide');
 }
 

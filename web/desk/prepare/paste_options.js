@@ -1,13 +1,13 @@
 // Turns a list that was pasted into an option's row, or into the question, into rows. Pure.
 
-import { hasCosts } from '../editor/catalogue.js';
+import { OPEN_ANSWERS, hasCosts } from '../editor/catalogue.js';
 import { withIds, withTableNumbers } from '../editor/ids.js';
 import { firstPurpose, purposeAfterChange, purposeFields } from '../editor/purpose.js';
 import { linesIn } from '../paste/cells.js';
 import { splitCosts } from '../paste/costs.js';
 import { isChanged, readList } from '../paste/paste.js';
 import { byLanguage, originalOf, titleLanguages } from '../translations/languages.js';
-import { kindOfDraft, withValue } from './item_draft.js';
+import { kindOfDraft, rulesOf, withValue } from './item_draft.js';
 import { ownText, tidy, withText, withTitle } from './texts.js';
 
 /** @typedef {import('./item_draft.js').Draft} Draft */
@@ -39,6 +39,10 @@ export const newVote = (method) => ({
   role: purposeFields(method, firstPurpose(method)).role,
   ...(purposeFields(method, firstPurpose(method)).decides === false && { decides: false }),
 });
+
+/** Open answers start with one response each. @param {string} type of a question @returns {Definition} */
+export const newQuestion = (type) =>
+  type === OPEN_ANSWERS ? { ...newVote('words'), as: 'cards', params: { max_words: 1 } } : newVote(type);
 
 /**
  * Rows with new ids.
@@ -117,6 +121,15 @@ export function isWholeVote({ value }, text) {
     is_empty = !tidy(value.title) && !value.options?.some((/** @type {Definition} */ row) => tidy(row.text));
   const asks = (/** @type {string} */ line) => /[?؟:]$/u.test(line);
   return is_empty && lines.length > 2 && (asks(lines[0]) || !lines.some(asks));
+}
+
+/** @param {Draft} draft @param {string} type of a question @param {boolean} is_survey @returns {Draft} */
+export function withQuestionType(draft, type, is_survey) {
+  const { method, as, params } = newQuestion(type),
+    next = withValue(method === draft.method ? draft : withMethod(draft, method, is_survey), { as });
+  // A number of responses that was typed or saved stays.
+  if (!params || draft.rules[method]) return next;
+  return { ...next, rules: { ...next.rules, [method]: { ...rulesOf(next), ...params } } };
 }
 
 /** When a vote becomes a budget, options such as "Laboratory; 120000" give up their costs. @param {Draft} draft @param {string} method @returns {Draft} */

@@ -4,14 +4,16 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { languageName } from '../../shared/language_choice.js';
 import { imageUrl } from '../../shared/images.js';
 import { useDesk } from '../components/context.js';
+import { Disclosure } from '../components/fields.jsx';
 import { Menu } from '../components/menu.jsx';
 import { deckName } from '../deck/decks.js';
+import { METHODS, OPEN_ANSWERS } from '../editor/catalogue.js';
 import { openPasteAgenda } from '../paste/agenda_dialog.jsx';
 import { isSurvey } from '../survey/survey.js';
 import { outdatedLanguages } from '../translations/outdated.js';
 import { Cached } from './cached.jsx';
 import { addSlide, addVote, moveRow, rowsOf } from './commands.js';
-import { COMMON_METHODS, KindIcon, kindName, typeOf } from './kinds.jsx';
+import { COMMON_TYPES, KindIcon, kindName, typeName, typeOf } from './kinds.jsx';
 import { useReorder } from './use_reorder.js';
 
 /** @typedef {import('../state/context.js').Desk} Desk */
@@ -32,17 +34,22 @@ export function AddButtons({ prefix = '' }) {
       {label}
     </button>
   );
-  const vote = (/** @type {string} */ method) => {
-    const item = { kind: 'vote', method };
-    return button(`add-${method}`, typeOf(item), kindName(i18n, item), () => addVote(desk, method));
+  const vote = (/** @type {string} */ type) => {
+    const icon = type === OPEN_ANSWERS ? type : typeOf({ kind: 'vote', method: type });
+    return button(`add-${type}`, icon, typeName(i18n, type), () => addVote(desk, type));
   };
   const follows = () => editor.order().slice(0, editor.order().indexOf(editor.selected() ?? '') + 1);
   return (
     <div class="add-kinds">
-      {[...COMMON_METHODS, 'priority_matrix', 'pb_mes', ...(is_live ? ['sheets'] : [])].map(vote)}
+      {[...COMMON_TYPES, ...(is_live ? ['sheets'] : [])].map(vote)}
       {button('add-slide', 'slide', i18n.t('kind_slide'), () => addSlide(desk))}
       {button('add-swot', 'swot', i18n.t('kind_swot'), () => addSlide(desk, 'swot'))}
       {is_live && button('add-questions', 'questions', i18n.t('qa_slide'), () => addSlide(desk, 'questions'))}
+      <Disclosure act={`${prefix}more-methods`} label={i18n.t('more_methods')}>
+        <div class="add-kinds">
+          {METHODS.filter((method) => method !== 'sheets' && !COMMON_TYPES.includes(method)).map(vote)}
+        </div>
+      </Disclosure>
       <hr />
       {button('paste-agenda', 'paste', i18n.t('add_pasted'), () =>
         openPasteAgenda(

@@ -1,12 +1,13 @@
 // A vote's fields: its question and options first, and the other settings folded.
 
+import { useRef } from 'preact/hooks';
 import { isWeighted } from '../../shared/result_status.js';
 import { SECRECIES } from '../../shared/secrecy.js';
 import { Choice } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { Checkbox, Disclosure, SelectField } from '../components/fields.jsx';
 import { Note } from '../components/text.jsx';
-import { ELECTORATE, FAMILIES, METHODS, hasOptions } from '../editor/catalogue.js';
+import { ELECTORATE, METHODS, hasOptions, questionType } from '../editor/catalogue.js';
 import { chartsFor } from '../editor/chart_types.js';
 import { BATCH_SIZES, isSecrecyLocked } from '../editor/draft.js';
 import { purposeIn } from '../editor/purpose.js';
@@ -14,9 +15,9 @@ import { oneLine } from '../editor/revision.js';
 import { linesIn } from '../paste/cells.js';
 import { isSurvey } from '../survey/survey.js';
 import { Cached } from './cached.jsx';
-import { build, kindOfDraft, pickIn, rulesOf, withValue } from './item_draft.js';
-import { COMMON_METHODS, kindName } from './kinds.jsx';
-import { isWholeVote, pasteOptions, withMethod } from './paste_options.js';
+import { build, kindOfDraft, pickIn, withValue } from './item_draft.js';
+import { COMMON_TYPES, typeName } from './kinds.jsx';
+import { isWholeVote, pasteOptions, withQuestionType } from './paste_options.js';
 import { PurposeField } from './purpose_field.jsx';
 import { Rows } from './rows.jsx';
 import { RuleField, summaryOf } from './rule_fields.jsx';
@@ -29,6 +30,7 @@ import { WeightSetting } from './weight_setting.jsx';
 const TIMER_SECONDS = [0, 30, 60, 120, 180, 300];
 /** Offered where the workshop's `group_limit` is too small to be a batch. */
 const FALLBACK_BATCH = 5;
+const DECISION_RULES = ['majority', 'seats', 'tie_break'];
 
 /**
  * Parameters about the outcome are folded, except for the number of winners of a selection.
@@ -41,24 +43,19 @@ const isFolded = ({ name, more, first }, purpose) =>
 function MethodField({ draft }) {
   const { t, i18n, edit } = useDraft(draft),
     { state } = useDesk();
-  /** @param {string} method @returns {[string, string]} */
-  const option = (method) => [method, kindName(i18n, { kind: 'vote', method })];
-  const is_listed = (/** @type {{method: string}} */ { method }) =>
-    !COMMON_METHODS.includes(method) && !(method === 'sheets' && isSurvey(state));
-  const first = [...COMMON_METHODS, ...(METHODS.includes(draft.method) ? [] : [draft.method])].map(option);
-  /** @type {import('../components/fields.jsx').SelectOption[]} */
-  const families = FAMILIES.map(({ family, kinds }) => [
-    t(`family_${family}`),
-    kinds.filter(is_listed).map(({ method }) => option(method)),
-  ]);
+  const chosen = questionType({ method: draft.method, as: draft.value.as });
+  /** @param {string} type @returns {[string, string]} */
+  const option = (type) => [type, typeName(i18n, type)];
+  const more = METHODS.filter((method) => !COMMON_TYPES.includes(method) && !(method === 'sheets' && isSurvey(state))),
+    first = [...COMMON_TYPES, ...(METHODS.includes(draft.method) ? [] : [draft.method])];
   return (
     <SelectField
       label={t('families')}
       name="method"
-      hint={!COMMON_METHODS.includes(draft.method) && t(`when_${draft.method}`, {}, '')}
-      value={draft.method}
-      options={[...first, ...families]}
-      onChange={(method) => edit((now) => withMethod(now, method, isSurvey(state)), 'method')}
+      hint={!COMMON_TYPES.includes(chosen) && t(`when_${draft.method}`, {}, '')}
+      value={chosen}
+      options={[...first.map(option), [t('more_methods'), more.map(option)]]}
+      onChange={(type) => edit((now) => withQuestionType(now, type, isSurvey(state)), 'method')}
     />
   );
 }
@@ -192,21 +189,37 @@ function TimerSetting({ draft }) {
   );
 }
 
-/** @param {Props & {fields: import('../editor/catalogue.js').Field[]}} props */
-function DecisionSetting({ draft, fields }) {
+/** @param {Props & {name: 'rules' | 'counting', fields: import('../editor/catalogue.js').Field[]}} props */
+function RuleSettings({ draft, name, fields }) {
   const { t, i18n } = useDraft(draft);
   return (
     <Disclosure
-      label={t('setting_rules')}
+      label={t(`setting_${name}`)}
       value={summaryOf(i18n, draft, fields) || t('rules_usual')}
       act="setting-rules"
     >
       {fields.map((field) => (
         <RuleField key={`${draft.method}/${field.name}`} draft={draft} field={field} />
       ))}
-      {draft.cards && <p class="small soft">{t('eligible_cards')}</p>}
+      {draft.cards && name === 'rules' && <p class="small soft">{t('eligible_cards')}</p>}
     </Disclosure>
   );
+}
+
+/**
+ * A poll has no decision rules. Those that it still has from an earlier purpose or a file are shown, so that they can be removed.
+ * @param {Props & {fields: import('../editor/catalogue.js').Field[]}} props
+ */
+function PollSettings({ draft, fields }) {
+  const { i18n } = useDraft(draft),
+    { current: shown } = useRef(new Set()),
+    decides = [...fields.filter(({ name }) => DECISION_RULES.includes(name) && name !== 'seats'), ...ELECTORATE];
+  for (const field of decides) if (summaryOf(i18n, draft, [field])) shown.add(field.name);
+  const all = [
+    ...fields.filter(({ name }) => !DECISION_RULES.includes(name)),
+    ...decides.filter(({ name }) => shown.has(name)),
+  ];
+  return all.length > 0 ? <RuleSettings draft={draft} name="counting" fields={all} /> : null;
 }
 
 /** @param {Props} props */
@@ -257,21 +270,10 @@ function Settings({ draft }) {
     folded = kind.fields.filter((field) => isFolded(field, purpose)),
     // A motion has one outcome, and a tie rejects it.
     rules = purpose === 'motion' ? folded.filter(({ name }) => name === 'majority') : folded;
-  const setLook = (/** @type {string} */ look) => set({ as: look === 'cards' ? look : undefined });
   return (
     <>
       {kind.fields.map(
         (field) => !folded.includes(field) && <RuleField key={`${method}/${field.name}`} draft={draft} field={field} />,
-      )}
-      {!has_options && !rulesOf(draft).categories?.length && (
-        <Choice
-          label={t('as_is')}
-          act="as-"
-          labelOf={(name) => t(`as_${name}`)}
-          values={['cloud', 'cards']}
-          value={value.as ?? 'cloud'}
-          onChange={setLook}
-        />
       )}
       <ChartField method={method} chart={value.chart} onChange={(chart) => set({ chart })} />
       <div>
@@ -279,7 +281,11 @@ function Settings({ draft }) {
         <SecrecySetting draft={draft} is_weighted={is_weighted} />
         <WeightSetting draft={draft} />
         {is_live && <TimerSetting draft={draft} />}
-        <DecisionSetting draft={draft} fields={[...rules, ...ELECTORATE]} />
+        {purpose === 'poll' ? (
+          <PollSettings draft={draft} fields={rules} />
+        ) : (
+          <RuleSettings draft={draft} name="rules" fields={[...rules, ...ELECTORATE]} />
+        )}
         {has_options && <OptionsSetting draft={draft} />}
         <Disclosure
           label={t('setting_note')}
@@ -316,7 +322,7 @@ export function VoteFields({ draft }) {
   }
   return (
     <>
-      <Cached by={[method, workshop]}>{() => <MethodField draft={draft} />}</Cached>
+      <Cached by={[method, value.as, workshop]}>{() => <MethodField draft={draft} />}</Cached>
       <ItemText
         draft={draft}
         member="title"

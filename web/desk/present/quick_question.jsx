@@ -58,7 +58,7 @@ export function QuickQuestion() {
       <Choice
         label={t('quick_type')}
         act="method-"
-        labelOf={(name) => t(`kind_${name}`)}
+        labelOf={(name) => t(`name_${name}`)}
         values={METHODS}
         value={method}
         onChange={setMethod}

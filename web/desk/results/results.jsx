@@ -6,7 +6,7 @@ import { wordingNote } from '../../records/wording_note.js';
 import { languageName } from '../../shared/language_choice.js';
 import { nearby } from '../../shared/page_keys.js';
 import { isByTables } from '../../shared/projects.js';
-import { fileKeyOf, hasStrategy } from '../../shared/purpose.js';
+import { fileKeyOf, hasCheckCodes, hasStrategy } from '../../shared/purpose.js';
 import { isCards } from '../../shared/stacks.js';
 import { itemsInOrder, tallyOf } from '../../shared/store.js';
 import { Button, ExternalLink } from '../components/button.jsx';
@@ -71,7 +71,10 @@ function Downloads() {
   /** @param {import('../../records/downloads.js').Format} format */
   async function save(format) {
     setBusy(format);
-    const problem = await createDownloads(desk).save(format, state, undefined, { has_annex, lang });
+    const problem = await createDownloads(desk).save(format, state, undefined, {
+      has_annex: has_annex && hasCheckCodes(state),
+      lang,
+    });
     setBusy('');
     if (problem) desk.notices.refuse(problem);
   }
@@ -102,7 +105,9 @@ function Downloads() {
           run={() => save(format)}
         />
       ))}
-      <Checkbox act="with-annex" label={t('file_with_annex')} checked={has_annex} onChange={setAnnex} />
+      {hasCheckCodes(state) && (
+        <Checkbox act="with-annex" label={t('file_with_annex')} checked={has_annex} onChange={setAnnex} />
+      )}
       <ExternalLink act="all-results" class="head-link" label={t('page_records')} href={nearby(state.pages?.records)} />
     </section>
   );

@@ -9,6 +9,7 @@ import { barsOf } from '../../shared/in_words.js';
 import { noticesOf } from '../../shared/notices.js';
 import { isBars } from '../../shared/outcome.js';
 import { isByTables } from '../../shared/projects.js';
+import { showsCheckCode } from '../../shared/purpose.js';
 import { remarksOf } from '../../shared/remarks.js';
 import { isWithheld } from '../../shared/result_status.js';
 import { isSealed } from '../../shared/secrecy.js';
@@ -103,7 +104,7 @@ export function VoteResult({ item: planned }) {
           remarksOf(i18n, item, result).map(({ key, tone, text }) => (
             <Note key={key} class="remark soft" data-tone={tone} text={text} />
           ))}
-        {check !== undefined && (
+        {check !== undefined && showsCheckCode(item) && (
           <p class="check-code soft">
             {t('check')} <bdi class="code">{check}</bdi>
           </p>

@@ -1,6 +1,7 @@
 // After the vote: closed, with what I voted and whether it counted.
 
 import { el, setAttr, setText } from '../../shared/dom.js';
+import { showsCheckCode } from '../../shared/purpose.js';
 import { staysHidden } from '../../shared/result_status.js';
 import { tallyOf } from '../../shared/store.js';
 import { createQuestion } from '../paper.js';
@@ -42,7 +43,7 @@ export function createClosedView(context, voting) {
       question.update(item);
       setText(lead, i18n.t(notice || (unsent ? 'closed_unsent' : name === 'draft' ? 'closed_none' : 'closed_mine')));
       setText(wait, i18n.t(staysHidden(state, item, tallyOf(state, item.id, round)) ? 'stays_hidden' : 'closed_wait'));
-      check.update(i18n, checkOf(item, round));
+      check.update(i18n, checkOf(item, round), showsCheckCode(item));
     },
   };
 }

@@ -7,6 +7,7 @@ import { createDecision, hasVerdict } from '../../shared/decision.js';
 import { el, keyed, setShown, setText, setWords } from '../../shared/dom.js';
 import { createNoticeList } from '../../shared/notice_list.js';
 import { toNumber } from '../../shared/numbers.js';
+import { showsCheckCode } from '../../shared/purpose.js';
 import { isWithheld, pendingText } from '../../shared/result_status.js';
 import { tallyOf } from '../../shared/store.js';
 import { checkOf, createCode } from '../parts.js';
@@ -117,7 +118,7 @@ export function createResults(context) {
       }
       setShown(codes, final);
       receipt.update(i18n, mine?.code);
-      check.update(i18n, checkOf(item, round));
+      check.update(i18n, checkOf(item, round), showsCheckCode(item));
     },
   };
 }

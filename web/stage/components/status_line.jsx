@@ -1,4 +1,5 @@
 import { badgeText, secrecyOf } from '../../shared/secrecy.js';
+import { showsCheckCode } from '../../shared/purpose.js';
 import { useProjector } from '../context.js';
 import { factsOf } from '../facts.js';
 import { statusOf } from '../heading.js';
@@ -50,7 +51,7 @@ export function StatusLine({ scene, state, since, children }) {
       {workshop?.sample && <p class="tag-sample">{i18n.t(workshop.rehearsal ? 'rehearsal' : 'sample')}</p>}
       <div class="status-end">
         {check !== null && (
-          <p class="status-check" data-fact="check">
+          <p class="status-check" data-fact="check" hidden={!item || !showsCheckCode(item)}>
             {i18n.t('check')} <bdi class="code">{check}</bdi>
           </p>
         )}
