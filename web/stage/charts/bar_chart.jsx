@@ -59,9 +59,15 @@ export function Threshold({ x, track, name }) {
   );
 }
 
-/** Where a value starts: after its bar, or after the threshold if that would cross it. @param {number} end @param {number} width @param {number | null} threshold */
-export const clearOf = (end, width, threshold) =>
-  (threshold !== null && end < threshold && end + width + 2 * LABEL_GAP > threshold ? threshold : end) + LABEL_GAP;
+/**
+ * Where a value starts. It follows its bar, but never lies beyond a threshold that the bar has not reached: it then moves inside
+ * the bar if there is room, and gets a plate.
+ * @param {number} end of the bar @param {number} width of the value @param {number | null} threshold
+ */
+export function placeValue(end, width, threshold) {
+  const on_plate = threshold !== null && end < threshold && end + width + 2 * LABEL_GAP > threshold;
+  return { at: on_plate && end >= width + 3 * LABEL_GAP ? end - width - 1.5 * LABEL_GAP : end + LABEL_GAP, on_plate };
+}
 
 /** That an option is not selected goes without saying. @param {Told} told @param {string} id */
 function notesOf(told, id) {
@@ -141,7 +147,8 @@ export function BarChart({ told, before, box, numbered, top }) {
             const { length, previous, parts } = /** @type {typeof all[0]} */ (bars.get(id)),
               { factor, zero, threshold } = scaleOf(track),
               end = zero + Math.max(STUB, length * factor),
-              main = before ? thickness * 0.72 : thickness;
+              main = before ? thickness * 0.72 : thickness,
+              value = placeValue(end, widthOf(parts, track.size), threshold);
             return (
               <>
                 <g transform={`translate(${zero.toFixed(1)} 0)`}>
@@ -163,8 +170,14 @@ export function BarChart({ told, before, box, numbered, top }) {
                     />
                   )}
                 </g>
-                <Grow x={clearOf(end, widthOf(parts, track.size), threshold)}>
-                  <ValueLabel parts={parts} size={track.size} y={(main - thickness) / 2} delay_ms={delay_ms} />
+                <Grow x={value.at}>
+                  <ValueLabel
+                    parts={parts}
+                    size={track.size}
+                    y={(main - thickness) / 2}
+                    delay_ms={delay_ms}
+                    on_plate={value.on_plate}
+                  />
                 </Grow>
               </>
             );

@@ -3,7 +3,7 @@
 import { imageUrl } from '../../shared/images.js';
 import { toNumber } from '../../shared/numbers.js';
 import { useProjector } from '../context.js';
-import { Bar, LABEL_GAP, clearOf } from './bar_chart.jsx';
+import { Bar, LABEL_GAP, placeValue } from './bar_chart.jsx';
 import { Chart, Glide, Grow, Invitation, Text } from './chart.jsx';
 import { fillOf, lengthOf, majorityOf, outcomeOf, revealDelay, valueOf } from './options.js';
 import { Picture } from './rows.jsx';
@@ -64,7 +64,11 @@ export function ColumnChart({ told, box, labels }) {
           outcome = outcomeOf(told, id),
           length = lengthOf(told, id) * factor,
           delay_ms = revealDelay(told.final, at, told.order.length),
-          lines = labels.lines[number];
+          lines = labels.lines[number],
+          value = placeValue(length, heightOf(id), threshold),
+          has_share =
+            figure &&
+            (!value.on_plate || layoutParts(scoreParts(told, id), size, measure).width <= width - 3 * LABEL_GAP);
         return (
           <Glide key={id} x={left + (at + 0.5) * pitch} y={axis}>
             <g
@@ -79,9 +83,10 @@ export function ColumnChart({ told, box, labels }) {
               <g transform="rotate(-90)">
                 <Bar length={length} most={most} thickness={width} fill={fillOf(told, id)} />
               </g>
-              <Grow y={-clearOf(length, heightOf(id), threshold)}>
+              <Grow y={-value.at}>
                 <ValueLabel
-                  parts={scoreParts(told, id).slice(0, figure ? 2 : 1)}
+                  parts={scoreParts(told, id).slice(0, has_share ? 2 : 1)}
+                  on_plate={value.on_plate}
                   size={size}
                   y={-size / 2}
                   delay_ms={delay_ms}

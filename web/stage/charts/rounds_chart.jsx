@@ -4,7 +4,7 @@ import { compare, rational, sum, toNumber } from '../../shared/numbers.js';
 import { usePage, useProjector } from '../context.js';
 import { orderOfRounds, stepsOf } from '../pictures/flows.js';
 import { stepText } from '../pictures/round_words.js';
-import { Bar, LABEL_GAP, THRESHOLD_HEIGHT, Threshold, clearOf } from './bar_chart.jsx';
+import { Bar, LABEL_GAP, THRESHOLD_HEIGHT, Threshold, placeValue } from './bar_chart.jsx';
 import { Chart, Grow, Text } from './chart.jsx';
 import { folded } from './figures.js';
 import { Rows, useRowFit } from './rows.jsx';
@@ -139,6 +139,7 @@ function Steps({ told, box, steps }) {
               end = lengthOf(votes - Math.min(0, gain), width),
               is_muted = ['leaving', 'left', 'lapsed', 'rest'].includes(row.state),
               bar = { most: width, thickness };
+            const value = placeValue(end, widthOf(row, size), threshold && lengthOf(threshold.votes, width));
             return (
               <>
                 <Bar
@@ -152,8 +153,8 @@ function Steps({ told, box, steps }) {
                   fill={is_muted ? 'var(--bar-muted)' : 'var(--series-0)'}
                   {...bar}
                 />
-                <Grow x={clearOf(end, widthOf(row, size), threshold && lengthOf(threshold.votes, width))}>
-                  <ValueLabel parts={partsOf(told, row)} size={size} />
+                <Grow x={value.at}>
+                  <ValueLabel parts={partsOf(told, row)} size={size} on_plate={value.on_plate} />
                 </Grow>
               </>
             );

@@ -115,12 +115,15 @@ function Move({ part: { text, value, x, size, weight } }) {
 }
 
 export const ValueLabel = memo(
-  /** @param {{parts: Part[], size: number, x?: number, y?: number, centred?: boolean, delay_ms?: number}} props */
-  function ValueLabel({ parts, size, x = 0, y = 0, centred = false, delay_ms = 0 }) {
+  /** @param {{parts: Part[], size: number, x?: number, y?: number, centred?: boolean, delay_ms?: number, on_plate?: boolean}} props */
+  function ValueLabel({ parts, size, x = 0, y = 0, centred = false, delay_ms = 0, on_plate = false }) {
     const { measure } = useProjector();
     const { placed, width } = layoutParts(parts, size, measure);
     return (
       <g class="value-label" transform={`translate(${(centred ? x - width / 2 : x).toFixed(1)} ${y})`}>
+        {on_plate && width > 0 && (
+          <rect class="inverse" x={-12} y={-size * 0.56} width={width + 24} height={size * 1.12} rx={10} />
+        )}
         {placed.map((part) => {
           const { kind, text, size: own, weight } = part;
           if (kind === 'figure') return <Figure key={kind} part={part} delay_ms={delay_ms} />;
