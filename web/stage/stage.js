@@ -35,7 +35,7 @@ import { connect, socketUrl } from '../shared/socket.js';
 import { openStorage } from '../shared/storage.js';
 import { isByTables } from '../shared/projects.js';
 import { isCards } from '../shared/stacks.js';
-import { createStore, empty, stageItem } from '../shared/store.js';
+import { createStore, stageItem } from '../shared/store.js';
 import { createBlackout } from '../shared/blackout.js';
 import { randomId } from '../shared/random_id.js';
 import { createRemote, followCalls } from '../shared/remote.js';
@@ -47,6 +47,7 @@ import { chartImage } from './chart_image.js';
 import { createMeasure } from './charts/text_layout.js';
 import { Help, Tools } from './components/controls.jsx';
 import { hasBreakdown, isSorted } from './faces.js';
+import { nearestLang } from '../shared/language_choice.js';
 import { createLanguageChoice } from './language.js';
 import { hold } from './latch.js';
 import { createBusyMeter, paced } from './pace.js';
@@ -79,7 +80,8 @@ const i18n = createI18n(words);
 const { pick } = i18n;
 i18n.pick = (text, lang) => heldTogether(pick(text, lang));
 const language = createLanguageChoice(new URLSearchParams(location.search).get('lang'));
-i18n.setLang(language.resolve(empty));
+// Until the workshop's languages are known, messages are in the browser's language.
+i18n.setLang(nearestLang([new URLSearchParams(location.search).get('lang') ?? '', ...navigator.languages]));
 
 /** @type {import('../shared/socket.js').State} */
 let link = { phase: 'connecting', lost_ms: 0 };

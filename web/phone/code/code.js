@@ -39,15 +39,19 @@ export function createCodeForm({ i18n, createLanguages, enter }) {
   const problem = el('p', { class: 'problem', id: 'code-problem', role: 'alert' });
   const button = el('button', { class: 'button button-act', 'data-action': 'join' });
   const form = el('form', { class: 'stack', novalidate: true, onsubmit: submit }, label, input, problem, button);
+  const lost = el('p', { class: 'notice', 'data-lost': '' }),
+    facilitator = el('a', { class: 'soft small', href: '/desk', 'data-action': 'start-page' });
   const root = el(
     'section',
     { class: 'view view-join', 'data-view': 'join' },
     languages.root,
+    lost,
     el('div', { class: 'question' }, title, hint),
     form,
+    facilitator,
   );
   let shown = input.value,
-    short = false,
+    short = shown !== '',
     wrong = '';
 
   input.addEventListener('input', (event) => {
@@ -81,6 +85,9 @@ export function createCodeForm({ i18n, createLanguages, enter }) {
     setText(title, i18n.t('code_title'));
     setText(hint, i18n.t('code_hint'));
     setText(label, i18n.t('code_label'));
+    setText(lost, i18n.t('code_lost'));
+    setShown(lost, !/^\/(\d{6}\/?)?$/.test(location.pathname));
+    setText(facilitator, i18n.t('code_facilitator'));
     setText(button, i18n.t('code_go'));
     setText(problem, wrong ? i18n.t('code_unknown', { code: wrong }) : short ? i18n.t('code_short') : '');
     setShown(problem, short || !!wrong);

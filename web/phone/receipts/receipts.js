@@ -332,11 +332,20 @@ export function createReceipts({ i18n, late, say, refresh }, session) {
         missedVotes(),
         ({ item }) => `${item.id}/${item.round}`,
         ({ item }) =>
-          el('p', { class: 'notice', 'data-no-receipt': item.id }, el('bdi'), el('span'), el('br'), el('strong')),
-        (node, { item }) => {
+          el(
+            'p',
+            { class: 'notice', 'data-no-receipt': item.id },
+            el('bdi'),
+            el('span'),
+            el('br'),
+            el('strong'),
+            el('bdi', { class: 'unsent-text' }),
+          ),
+        (node, { item, texts }) => {
           setWords(node.children[0], i18n.pick(item.title));
           setText(node.children[1], state.items[item.id].round > 1 ? ` · ${i18n.t('round', { n: item.round })}` : '');
           setText(node.children[3], i18n.t('proof_not_submitted'));
+          setText(node.children[4], texts.join('\n'));
         },
       );
       setShown(missed, missed.children.length > 0);

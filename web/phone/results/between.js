@@ -1,5 +1,5 @@
 // What a person should know between two votes. A choice that was made and never sent: once its vote has closed the phone says so on one
-// screen, unless the vote's own view has. Unsent text stays until it is dismissed, so that it can be copied. The way to the plan, once
+// screen, unless the vote's own view has. Unsent text can still be copied from the receipts. The way to the plan, once
 // it was on the wall. And a browser that keeps nothing.
 
 import { el, keyed, setAttr, setShown, setText, setWords } from '../../shared/dom.js';
@@ -13,9 +13,7 @@ const TOLD = 'missed_told'; // by item and round: the item on whose screen the p
 /** At most one, so that they never pile up. @param {import('../session.js').Session} session @param {State} state @param {string} shown the item */
 function missedToTell({ voting, storage }, state, shown) {
   const told = storage.get(TOLD) ?? {},
-    due = missedOf(state, voting).filter(
-      ({ item, texts }) => (told[keyOf(item, item.round)] ?? shown) === shown || texts.length > 0,
-    ),
+    due = missedOf(state, voting).filter(({ item }) => (told[keyOf(item, item.round)] ?? shown) === shown),
     newest = due.filter(({ item }) => item.id !== shown).slice(-1);
   for (const { item } of [...newest, ...due.filter((one) => one.item.id === shown)])
     told[keyOf(item, item.round)] ??= shown;
