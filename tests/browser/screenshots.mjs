@@ -10,6 +10,7 @@ import { Server } from '../support/server.mjs';
 import { launch } from './engines/index.mjs';
 import { editsItem, seesInPreview } from './room/editor.mjs';
 import { Desk, Phone, Stage } from './room/people.mjs';
+import { leadSample } from './room/sample.mjs';
 import { arrivesInConsole, backToStart, createFromTemplate, openStartPage, pressesOnRow } from './room/start_page.mjs';
 
 const readJson = (path) => JSON.parse(readFileSync(join(top, path), 'utf8'));
@@ -108,6 +109,38 @@ async function rehearsal(context, server, lang) {
   await save(desk, 'rehearsal', lang);
 }
 
+/** The README's first picture: the projector at four steps of the sample workshop. */
+async function ideasToPlan(context, server, lang) {
+  if (lang !== 'en') return;
+  const desk = await openStartPage(context, server, lang);
+  await desk.click('[data-act="sample-run"]');
+  await arrivesInConsole(desk, server);
+  const stage = await Stage.open(context, server),
+    shots = [];
+  await stage.page.viewport(1280, 720);
+  async function photograph() {
+    await sleep(ANIMATION_MS);
+    shots.push((await stage.page.screenshot()).toString('base64'));
+  }
+  await leadSample(desk, stage, server, async ({ act, item }) => {
+    if (act === 'merging') await desk.click('[data-act="sort-accept-all"]');
+    if (act === 'merging' || (act === 'carry' && item !== 'sample-ideas')) await photograph();
+  });
+  await photograph();
+  const captions = ['Ideas from every phone', 'Priorities, by vote', 'Projects from working groups', 'A plan to sign'],
+    figures = shots.map(
+      (png, at) => `<figure><b>${at + 1}. ${captions[at]}</b><img src="data:image/png;base64,${png}"></figure>`,
+    ),
+    page = await context.page();
+  await page.viewport(1400, 890);
+  await page.raw.setContent(`<style>
+    body { display: grid; grid-template-columns: 1fr 1fr; gap: 16px 24px; margin: 20px; background: #dcd6ca; font: 24px/40px sans-serif; color: #17212b; }
+    figure { margin: 0; }
+    img { display: block; width: 100%; border-radius: 10px; }
+  </style>${figures.join('')}`);
+  await save({ page }, 'ideas-to-plan', lang);
+}
+
 mkdirSync(FOLDER, { recursive: true });
 const browser = await launch('chromium');
 try {
@@ -116,7 +149,7 @@ try {
     // A fixed public URL keeps this machine's address and port out of the images.
     const server = await Server.start({ ...SAMPLE, languages }, ['--public-url', `http://${lanName}`]);
     try {
-      for (const scene of [startPage, voteForm, liveVote, rehearsal]) {
+      for (const scene of [startPage, voteForm, liveVote, rehearsal, ideasToPlan]) {
         const context = await browser.context();
         await scene(context, server, lang);
         await context.close();
