@@ -33,9 +33,9 @@ const web = dirname(fileURLToPath(import.meta.url));
 const pageNames = ['phone', 'stage', 'desk', 'records', 'check'];
 const lentCode = ['@noble/hashes', '@noble/curves', '@noble/ciphers', 'preact', 'd3-cloud', 'culori']; // packed into the pages
 const SAMPLE_FILES = {
-  'story.json': 'hebron-story.json',
-  'tour.json': 'hebron-sample.json',
-  'finished.jsonl': 'hebron-finished.jsonl',
+  'story.json': 'agendas/hebron-story.json',
+  'tour.json': 'agendas/hebron-sample.json',
+  'finished.jsonl': 'assets/finished_sample.jsonl',
 };
 const markLength = 10; // of a hash in a name: enough to tell versions apart
 
@@ -240,7 +240,7 @@ for (const { name, type, plain, styleHash } of help.files)
 
 // For server/hall/sample.cpp. No address leads to them.
 for (const [name, file] of Object.entries(SAMPLE_FILES)) {
-  const path = join(web, '..', 'server', 'agendas', file),
+  const path = join(web, '..', 'server', file),
     plain = readFileSync(path);
   sources.push(path);
   late.push(await packed(`sample/${name}`, 'application/json', plain, rarelyUsed(plain)));

@@ -2,8 +2,8 @@
 sawt_require_npm_packages()
 file(GLOB_RECURSE web_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/web/shared/* ${PROJECT_SOURCE_DIR}/web/phone/* ${PROJECT_SOURCE_DIR}/web/stage/*
   ${PROJECT_SOURCE_DIR}/web/desk/* ${PROJECT_SOURCE_DIR}/web/records/* ${PROJECT_SOURCE_DIR}/web/check/* ${PROJECT_SOURCE_DIR}/web/words/*
-  ${PROJECT_SOURCE_DIR}/web/build/* ${PROJECT_SOURCE_DIR}/web/pack.mjs ${PROJECT_SOURCE_DIR}/web/help/*
-  ${PROJECT_SOURCE_DIR}/docs/*.md ${PROJECT_SOURCE_DIR}/docs/images/* ${PROJECT_SOURCE_DIR}/server/agendas/*)
+  ${PROJECT_SOURCE_DIR}/web/build/* ${PROJECT_SOURCE_DIR}/web/pack.mjs ${PROJECT_SOURCE_DIR}/web/help/* ${PROJECT_SOURCE_DIR}/web/samples/*
+  ${PROJECT_SOURCE_DIR}/docs/*.md ${PROJECT_SOURCE_DIR}/docs/images/* ${PROJECT_SOURCE_DIR}/server/agendas/* ${CMAKE_CURRENT_SOURCE_DIR}/*.jsonl)
 # The record and the count as WebAssembly, for the page that recounts a log (server/wasm/CMakeLists.txt). It has a compiler of its own, so it is built
 # before, once for all presets; the page is packed without it where it is not there.
 set(SAWT_LIBRARY_WASM ${PROJECT_SOURCE_DIR}/build/wasm/record.wasm CACHE FILEPATH "The library for the page that recounts a log")

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { TOPICS } from '../../web/desk/sample/content.js';
+import { TOPICS } from '../../web/samples/hebron.js';
 import { htmlText } from '../documents/html_text.mjs';
 import { violations } from './room/axe.mjs';
 import { Stage } from './room/people.mjs';

@@ -195,7 +195,8 @@ TEST_CASE("the first page says of each vote what was decided, or what is missing
     const std::string html = report_on(w, "en").html, front = html.substr(0, html.find("</header>"));
     INFO(front.substr(front.find("<table class=\"outcomes\">")));
     CHECK(front.find("<th scope=\"row\">" + std::string(told.says)) != std::string::npos);
-    CHECK(front.find(w.state.find("priorities")->now().check) != std::string::npos);
+    const item_state& vote = *w.state.find("priorities");
+    CHECK((front.find(vote.now().check) != std::string::npos) == decides(vote.plan));
 }
 
 TEST_CASE("a void winner leaves its place open on the first page, and who is next is told") {

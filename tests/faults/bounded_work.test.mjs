@@ -101,6 +101,8 @@ const routesOfWorkshop = {
 const otherRoutes = {
   '/api/workshops': [agendaOf([], { title: marks(4000) }), { copy: marks(BODY), id: newId() }],
   '/plain': large,
+  '/api/sample': large,
+  ...getOnly('/help', '/help/'),
   ...getOnly('/', '/stage/', '/desk', '/desk/', '/records/', '/check', '/counting-rules.txt', '/favicon.ico'),
   ...getOnly('/fonts/', '/m/', '/generate_204', '/gen_204', '/hotspot-detect.html', '/library/test/success.html'),
   ...getOnly('/connecttest.txt', '/ncsi.txt', '/success.txt', '/canonical.html', '/check_network_status.txt', '/nm'),

@@ -50,7 +50,10 @@ const workshop = {
     poll('motion', { ...counted, role: 'motion', options: [...line('no'), ...line('yes')], in_favour: 'yes' }),
     poll('choice', {
       ...texts,
-      options: [{ id: 'a', text: text('A'), detail: text('Detail'), image, answers: ['w'] }, ...line('b')],
+      options: [
+        { id: 'a', text: text('A'), detail: text('Detail'), image, answers: ['w'], objective: 'b' },
+        ...line('b'),
+      ],
       params: { eligible: 'cards', quorum: '1/2' },
       ...{ secrecy: 'named', results: 'live', batch: 2, decides: true, shuffle: true, seconds: 30, then: 'close' },
       chart: 'bars',

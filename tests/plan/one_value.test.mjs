@@ -88,7 +88,7 @@ for (const seed of SEEDS)
       for (const source of [round, tally]) assert.deepEqual([source.ballots, source.voters], [ballots, voters], item);
       assertOneValue(documents, `the turnout of ${item}`, turnoutBy(round.check), `${ballots} of ${voters}`, [
         'report',
-        'slides',
+        ...(item === 'helpers' ? [] : ['slides']), // a poll's slide has no check code to find it by
         'workbook',
         'plan',
         'minutes',

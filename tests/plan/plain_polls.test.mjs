@@ -38,7 +38,7 @@ async function documents(t, change, more) {
 
 test('polls have the editor’s names, and nothing of a formal vote', async (t) => {
   for (const [name, text] of Object.entries(await documents(t))) {
-    assert.doesNotMatch(text, /quorum|adopt|batch|check code|annex|signature/i, name);
+    assert.doesNotMatch(text, /quorum|adopt|batch|check code|annex|signature|decided|ordered by/i, name);
     for (const type of Object.keys(QUESTIONS)) assert.ok(text.includes(type), `${name}: ${type}`);
   }
 });
@@ -53,4 +53,30 @@ test('one decision brings back the signatures and its check code', async (t) => 
 test('signatories that the organiser named are printed', async (t) => {
   const { word, report } = await documents(t, {}, { letterhead: { signs: ['The trainer'] } });
   for (const text of [word, report]) assert.match(text, /\| The trainer \|/);
+});
+
+test('a tie is nothing to decide, a ranking is in order, and open answers are a list', async (t) => {
+  const items = ['Single choice', 'Ranking', 'Open answers'].map((type, at) => ({
+      id: `q${at}`,
+      kind: 'vote',
+      title: type,
+      decides: false,
+      ...QUESTIONS[type][0],
+    })),
+    day = await StrategyDay.open(t, { languages: ['en'], items });
+  await day.holds('q0', [{ choice: 'a' }, { choice: 'b' }]);
+  await day.holds('q1', [{ ranking: ['c', 'a', 'b'] }]);
+  await day.holds(
+    'q2',
+    [...'abcde'].map((letter) => ({ words: [`Answer ${letter}`] })),
+  );
+  const report = htmlText(await day.file('report.html?annex=0')).replace(/\p{Cf}/gu, '');
+  assert.doesNotMatch(String(await day.file('round?item=q0&round=1')), /need to decide/);
+  assert.match(
+    slidesText(await day.file('slides.pptx')),
+    /chart: [^\n]*Option c\P{N}*2 [^\n]*Option a\P{N}*1 [^\n]*Option b/u,
+  );
+  assert.match(report, /\| 5 different answers \|/);
+  assert.equal(report.match(/^- Answer .$/gm).length, 5);
+  assert.doesNotMatch(report, /mention/);
 });

@@ -30,6 +30,13 @@ const valueOf = (score) =>
     .map(Number)
     .reduce((p, q) => p / q);
 
+/** How many written responses a summary counts instead of naming. It names up to three, and no part of a later tie. */
+function unnamedOf(counts) {
+  const fourth = counts.sort((a, b) => b - a)[3];
+  if (fourth === counts[0]) return fourth === counts.at(-1) ? counts.length : counts.length - 3;
+  return counts.filter((count) => count <= fourth).length;
+}
+
 /** What the log says, in one language. @param {ReturnType<typeof planIn>} plan @param {string} lang */
 function factsOf(plan, lang) {
   const language = tongue(lang),
@@ -101,6 +108,7 @@ function factsOf(plan, lang) {
       pick(one.title),
       (one.options ?? []).map(({ text }) => pick(text)),
       Object.values(one.result.spellings ?? {}),
+      one.result.spellings && number(unnamedOf(Object.values(one.result.scores))),
       (one.options ?? []).map(({ id, text }) => withValue(pick(text), one.result.scores[id] ?? 0)),
       number(one.ballots),
       number(one.voters),
@@ -357,21 +365,22 @@ function slidesHold(files, plan, lang) {
   for (const vote of plan.votes.filter(({ status, params }) => status === 'closed' && !params?.categories)) {
     const { texts, has_chart } = slides.shift();
     assert.equal(texts[0], headings[vote.id] ?? log.pick(vote.title));
-    assert.ok(texts.at(-1).includes(vote.check));
+    const { decides = !['words', 'agreement'].includes(vote.method) } = vote;
+    assert.equal(texts.at(-1).includes(vote.check), decides || vote.secrecy === 'named');
     if (vote.as === 'cards' && vote.ballots > 0) {
       const cards = texts.slice(1, -1);
-      while (slides[0]?.texts.at(-1).includes(vote.check)) cards.push(...slides.shift().texts.slice(1, -1));
+      while (slides[0]?.texts[0] === texts[0]) cards.push(...slides.shift().texts.slice(1, -1));
       const expected = [...log.bars(vote)].map(([text, count]) => (count > 1 ? `${text} (${number(count)})` : text));
       assert.deepEqual(cards.sort(), expected.sort());
       saysOnly([texts[0], texts.at(-1)], log.vote(vote));
       continue;
     }
-    saysOnly(texts, log.vote(vote), vote.ballots === 0 && '0');
+    saysOnly(texts, log.vote(vote), vote.ballots === 0 && '0', number(vote.adopted.length));
     assert.equal(has_chart, vote.ballots > 0);
     if (!has_chart) continue;
     // A chart with long labels continues on further slides, under the same texts.
     const parts = [charts.shift()];
-    while (slides[0]?.has_chart && slides[0].texts.at(-1).includes(vote.check)) {
+    while (slides[0]?.has_chart && slides[0].texts.at(-1) === texts.at(-1)) {
       assert.deepEqual(slides.shift().texts, texts);
       parts.push(charts.shift());
     }

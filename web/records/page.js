@@ -10,7 +10,7 @@ import { inDigits } from '../shared/numbers.js';
 import { isSealed } from '../shared/secrecy.js';
 import { itemsInOrder } from '../shared/store.js';
 import { nameTab } from '../shared/tab.js';
-import { fileKeyOf, hasStrategy } from '../shared/purpose.js';
+import { fileKeyOf, hasCheckCodes, hasStrategy } from '../shared/purpose.js';
 import { showSampleLabel } from '../shared/sample_label.js';
 import { createBallotFiles } from './ballot_files.js';
 import { createChartFigure } from './chart_figure.js';
@@ -63,7 +63,7 @@ export function createPage({ i18n, theme, downloads, checker }) {
 
   const as_adopted = el('input', { type: 'checkbox', 'data-act': 'as-adopted' }),
     adopted_choice = el('label', { class: 'take-option' }, as_adopted, i18n.t('file_as_adopted')),
-    with_annex = el('input', { type: 'checkbox', checked: '', 'data-act': 'with-annex' });
+    with_annex = el('input', { type: 'checkbox', 'data-act': 'with-annex' });
   const language = el('select', { class: 'language', 'data-field': 'document-language', onchange: showWording }),
     wording = el('p', { class: 'small soft' }),
     language_choice = el('label', { class: 'take-option' }, i18n.t('file_language'), language);
@@ -175,6 +175,7 @@ export function createPage({ i18n, theme, downloads, checker }) {
       last = state;
       nameFileButton(i18n, word_file, fileKeyOf('plan', state));
       setShown(minutes_file, hasStrategy(state));
+      with_annex.defaultChecked = hasCheckCodes(state); // until the reader has chosen
       const { workshop, room } = state,
         languages = documentLanguages(state, i18n);
       setShown(language_choice, languages.length > 1);

@@ -130,6 +130,8 @@ std::string foremost(const voice& in, const decision& of) {
     constexpr std::size_t named_max = 3;
     if (is_by_tables(of.plan)) return in(words::projects_proposed, rational(at(of.result, {"sheets"}).size()));
     const auto& lines = of.sheet.lines;
+    if (of.plan.as_cards && lines.size() > named_max && lines.front().place == lines.back().place)
+        return in(words::different_answers, in.number(lines.size()));
     std::string names;
     for (std::size_t from = 0, to = 0; from < lines.size(); from = to) {
         while (to < lines.size() && lines[to].place == lines[from].place) ++to;

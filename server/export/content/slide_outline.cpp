@@ -6,6 +6,7 @@
 #include "server/export/words.hpp"
 #include "server/export/content/category_board.hpp"
 #include "server/export/content/sheet_text.hpp"
+#include "server/export/text_length.hpp"
 
 #include <algorithm>
 
@@ -36,6 +37,17 @@ std::vector<cloud_word> cloud_words(const voice& in, const decision& of) {
         cloud.push_back({label_of(in, of, stack.texts.front()), in.number(stack.ideas), to_double(stack.ideas)});
     }
     return cloud;
+}
+
+// A long list of winners would need small type. It becomes their number, as on the projector, and the chart marks them.
+std::string slide_headline(const voice& in, const decision& of) {
+    constexpr std::size_t length_max = 150;
+    std::string whole = headline_text(in, of);
+    if (width_of(whole) <= length_max || of.decided.options.size() < 2 || of.chart.layout.kind == chart_kind::terms)
+        return whole;
+    decision brief = of;
+    brief.sheet.says = sentence_of(of.plan, of.result, of.decided, 1);
+    return headline_text(in, brief);
 }
 
 presenter_slide presenter_slide_of(const voice& in, const minutes& told, const item& slide) {
@@ -73,7 +85,7 @@ slide_outline slide_outline_of(const voice& in, const minutes& told) {
         if (first_swot != told.items.end() && &one == &*first_swot) slides.emplace_back(swot_analysis_of(in, told));
         if (const decision* vote = told.of(one.id); vote != nullptr && has_slide(told, *vote))
             slides.emplace_back(vote_slide{vote, is_strategy ? strategy_heading(*vote) : std::nullopt,
-                beside_result(in, *vote), answer_cards(in, *vote), cloud_words(in, *vote)});
+                slide_headline(in, *vote), beside_result(in, *vote), answer_cards(in, *vote), cloud_words(in, *vote)});
         if (last_vote != told.items.rend() && &one == &*last_vote) add_plan_tables(in, plan, slides);
     }
     return outline;

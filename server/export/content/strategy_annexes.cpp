@@ -140,7 +140,12 @@ strategy_table summary_table(const voice& in, const minutes& told) {
     if (content::has_check_codes(told)) return table;
     table.heads.pop_back();
     table.widths = {5, 35, 46, 14};
-    for (auto& row : table.rows) row.pop_back();
+    for (std::size_t i = 0; i < votes.size(); ++i) {
+        table.rows[i].pop_back();
+        // Where nothing is binding, that goes without saying.
+        if (votes[i]->status == item_status::closed && votes[i]->decided.is == verdict::kind::opinion)
+            table.rows[i][2].text = foremost(in, *votes[i]);
+    }
     return table;
 }
 

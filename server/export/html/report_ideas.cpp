@@ -68,6 +68,10 @@ std::string ideas(const voice& in, const minutes& told, const decision& of) {
         }
     if (!at(of.result, {"categories"}).is_null()) return html;  // the board has the others
     if (html.empty() && !of.plan.as_cards) return {};
+    if (html.empty() && std::ranges::all_of(all, [](const idea_stack& one) { return one.texts.size() == 1; })) {
+        for (const std::string& answer : written_responses(in, of)) html += "<li>" + prose(answer) + "</li>";
+        return "<ul data-into=\"\">" + html + "</ul>";
+    }
     const std::string left = list_of([&](std::size_t i) { return !taken[i]; });
     const std::string head = html.empty() ? "" : "<b>" + escaped(in(words::not_taken)) + "</b><br>";
     return left.empty() ? html : html + line("", head, left);

@@ -7,6 +7,7 @@
 #include "server/export/content/notice_text.hpp"
 #include "server/export/words.hpp"
 #include "server/export/content/participation_text.hpp"
+#include "server/export/content/vote_scope.hpp"
 
 #include <algorithm>
 
@@ -50,7 +51,7 @@ std::string facts(const voice& in, const minutes& told, const decision& of) {
     all.push_back(fact("opened", in(words::opened), moment(in, told, of.opened)));
     if (of.closed) all.push_back(fact("closed", in(words::closed), moment(in, told, of.closed)));
     all.push_back(fact("secrecy", in(words::secrecy), escaped(secrecy_name(in, of.plan.ballots))));
-    if (!of.check.empty() && shows_check_code(of.plan))
+    if (!of.check.empty() && content::has_check_codes(told))
         all.push_back(fact("check", in(words::check_code), left_to_right(of.check)));
     std::string html = "<p class=\"facts\">";
     for (const std::string& one : all) html += (&one == &all.front() ? "" : " · ") + one;
@@ -112,7 +113,8 @@ std::string reasons(const voice& in, const decision& of) {
                 "</b> " + said + "</span>";
     };
     const auto sentence = [&](const local_text& text) { return prose(in.text(text)); };
-    if (of.has_result()) tell("decided", words::what_decided, sentence(of.why.decided));
+    if (of.has_result())
+        tell("decided", decides(of.plan) ? words::what_decided : words::result, sentence(of.why.decided));
     if (of.decided.is == verdict::kind::adopted || of.decided.is == verdict::kind::tied) {
         tell("margin", words::margin, sentence(of.why.margin));
         if (of.decided.is == verdict::kind::tied || !of.decided.ties.empty() || of.decided.tie_break ||
@@ -143,7 +145,8 @@ std::string other_round(const voice& in, const minutes& told, const decision& of
     if (!of.has_result())
         return html + "<p class=\"facts\">" + prose(verdict_text(in, of)) + " · " +
             fact("closed", in(words::closed), moment(in, told, of.closed)) +
-            (shows_check_code(of.plan) ? " · " + fact("check", in(words::check_code), left_to_right(of.check)) : "") +
+            (content::has_check_codes(told) ? " · " + fact("check", in(words::check_code), left_to_right(of.check))
+                                            : "") +
             "</p>" + notes(in, told, of) + "</section>";
     return html + verdict_html(in, of) + notes(in, told, of) + facts(in, told, of) + result_tables(in, told, of) +
         by_name(in, of) + "</section>";

@@ -14,7 +14,7 @@ using word_rows = std::vector<std::vector<sized_word>>;
 
 constexpr double mm_per_point = 25.4 / 72;
 constexpr double character_ems = 0.6, gap_ems = 1, line_ems = 1.25;
-constexpr int largest_points = 60, smallest_points = 14;
+constexpr int largest_points = 88, smallest_points = 14;
 
 double width_mm(const content::cloud_word& word, int points) {
     const double text = (static_cast<double>(width_of(word.text)) * character_ems + gap_ems) * points;
@@ -61,7 +61,7 @@ word_rows cloud_rows(std::span<const content::cloud_word> words, const box& in) 
     constexpr int least_top_points = 36;  // below this, words are left out before sizes become hard to tell apart
     for (std::size_t count = words.size(); count > 0; --count) {
         const bool are_alike = words[count - 1].count == words.front().count;
-        for (int top = largest_points; top >= (are_alike ? smallest_points : least_top_points); top -= 2)
+        for (int top = largest_points; top >= (are_alike ? smallest_points : least_top_points); top -= 4)
             for (const double spread : {0.6, 0.8, 1.0})
                 if (auto rows = try_rows(words.first(count), in, top, spread)) return *std::move(rows);
     }

@@ -4,6 +4,7 @@
 #include "telling.hpp"
 
 #include <sawt/locales.hpp>
+#include <sawt/verdict.hpp>
 
 #include <algorithm>
 
@@ -53,8 +54,14 @@ telling tell_all(const facts& f) {
     if (f.what().method == #name) tell_##name(f, t);
 #include "../counting/methods.inc"
 #undef SAWT_METHOD
-    if (!f.what().in_favour.empty())  // a tie rejects a motion, so nothing is left to decide
+    // A tie rejects a motion, and a poll has no winner, so nothing is left to decide.
+    if (!f.what().in_favour.empty() || !decides(f.what()))
         std::erase_if(t.tie, [](const sentence& one) { return one.what == say::tie_kept; });
+    if (const auto& places = f.result().total.ranking;
+        f.what().as_cards && !decides(f.what()) && places.size() == 1 && places.front().size() > 1) {
+        t.decided = {{say::answers_alike}};
+        t.margin.clear();
+    }
     tell_tie_break(f, t, f.result().runoff_winners, say::tie_by_runoff);
     tell_tie_break(f, t, f.result().tie_break, say::tie_by_facilitator);
     tell_turnout(f, t);

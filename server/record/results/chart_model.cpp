@@ -141,9 +141,9 @@ void add_plane(const sheet_reading& in, chart_model& model) {
 chart_layout chart_layout_of(const item& vote) {
     const nlohmann::json no_result;
     chart_layout layout = layout_by_form(sheet_reading(vote, no_result));
-    // Questions are upvoted in order to sort them, and written responses have no order of their own.
-    layout.is_ranked =
-        purpose_of(vote) == vote_purpose::selection || vote.method == "qa_upvotes" || layout.kind == chart_kind::terms;
+    // Upvotes and rankings are asked for in order to sort, and written responses have no order of their own.
+    layout.is_ranked = purpose_of(vote) == vote_purpose::selection || vote.method == "qa_upvotes" ||
+        vote.method == "borda" || layout.kind == chart_kind::terms;
     return layout;
 }
 

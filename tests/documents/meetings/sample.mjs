@@ -3,13 +3,13 @@
 import { readFileSync } from 'node:fs';
 
 import { projectOptions } from '../../../web/desk/projects/options.js';
-import { TOPICS } from '../../../web/desk/sample/content.js';
+import { TOPICS } from '../../../web/samples/hebron.js';
 import { SAMPLE_PARTICIPANTS, sampleBallot, sampleGroup, topicOf } from '../../../web/desk/sample/story.js';
 import { StrategyDay } from '../../plan/strategy_day.mjs';
 import { readJson } from '../../support/http.mjs';
 import { from } from './parts.mjs';
 
-export const BUILT_IN_LOG = 'server/agendas/hebron-finished.jsonl';
+export const BUILT_IN_LOG = 'server/assets/finished_sample.jsonl';
 
 const story = JSON.parse(readFileSync(new URL('../../../server/agendas/hebron-story.json', import.meta.url)));
 const NUMBERS = [...Array(SAMPLE_PARTICIPANTS).keys()];

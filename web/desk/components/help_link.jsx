@@ -8,7 +8,7 @@ const GUIDES = {
   start: ['running-a-workshop', 'running-a-workshop.ar'],
   prepare: ['editing', 'editing.ar'],
   present: ['facilitating', 'facilitating.ar'],
-  results: ['exports', 'running-a-workshop.ar#بعد-الورشة'],
+  results: ['exports', 'running-a-workshop.ar#after-the-workshop'],
 };
 
 /** @param {{topic: keyof typeof GUIDES}} props */

@@ -1,13 +1,14 @@
 // A vote's fields: its question and options first, and the other settings folded.
 
 import { useRef } from 'preact/hooks';
+import { lengthOf } from '../../phone/kinds/texts/typed.js';
 import { isWeighted } from '../../shared/result_status.js';
 import { SECRECIES } from '../../shared/secrecy.js';
 import { Choice } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { Checkbox, Disclosure, SelectField } from '../components/fields.jsx';
 import { Note } from '../components/text.jsx';
-import { ELECTORATE, METHODS, hasOptions, questionType } from '../editor/catalogue.js';
+import { ELECTORATE, METHODS, OPEN_ANSWERS, hasOptions, questionType } from '../editor/catalogue.js';
 import { chartsFor } from '../editor/chart_types.js';
 import { BATCH_SIZES, isSecrecyLocked } from '../editor/draft.js';
 import { purposeIn } from '../editor/purpose.js';
@@ -52,7 +53,11 @@ function MethodField({ draft }) {
     <SelectField
       label={t('families')}
       name="method"
-      hint={!COMMON_TYPES.includes(chosen) && t(`when_${draft.method}`, {}, '')}
+      hint={
+        chosen === OPEN_ANSWERS
+          ? t('open_answers_hint', { length: lengthOf(/** @type {any} */ (draft.value)) })
+          : !COMMON_TYPES.includes(chosen) && t(`when_${draft.method}`, {}, '')
+      }
       value={chosen}
       options={[...first.map(option), [t('more_methods'), more.map(option)]]}
       onChange={(type) => edit((now) => withQuestionType(now, type, isSurvey(state)), 'method')}

@@ -2,10 +2,10 @@
 // always vote alike, so the sample ends in the same plan however the ideas were merged. Pure.
 
 import { ballotOf, fraction } from '../rehearsal/ballots.js';
-import { GROUP_SIZES, TOPICS } from './content.js';
+import { GROUP_SIZES, TOPICS } from '../../samples/hebron.js';
 
-/** @typedef {import('./content.js').Topic} Topic */
-/** @typedef {import('./content.js').SampleText} SampleText */
+/** @typedef {import('../../samples/hebron.js').Topic} Topic */
+/** @typedef {import('../../samples/hebron.js').SampleText} SampleText */
 
 const IDEAS_ITEM = 'sample-ideas';
 const MEMBERS = Object.entries(GROUP_SIZES).flatMap(([group, size]) => Array(size).fill(group));
@@ -56,7 +56,7 @@ function wantOfOption(index, text) {
 /** @param {SampleText} text @param {string} lang */
 const inLanguage = (text, lang) => (lang === 'ar' || lang === 'fr' ? text[lang] : text.en);
 
-/** @param {import('./content.js').SampleProject} project @param {string} lang @param {number} year the current one */
+/** @param {import('../../samples/hebron.js').SampleProject} project @param {string} lang @param {number} year the current one */
 function sheetOf({ what, lead, with: partner, step, sign, month, cost }, lang, year) {
   const texts = Object.entries({ what, lead, with: partner, step, sign }).map(([name, text]) => [
     name,

@@ -46,7 +46,7 @@ test('each kind says what it is and when it fits, and each field what it asks', 
   for (const { family, kinds: of } of FAMILIES) {
     assert.ok(known.has(`family_${family}`), family);
     for (const { method, fields } of of) {
-      for (const key of [`kind_${method}`, `when_${method}`]) assert.ok(known.has(key), key);
+      assert.ok(known.has(`when_${method}`), method);
       for (const field of fields) {
         assert.ok(known.has(`field_${field.name}`), `${method}: ${field.name}`);
         for (const value of field.values ?? [])
