@@ -22,7 +22,7 @@ function linesOf(node, nextChart) {
       (child) => /^[wa]:(t|br|tab)$/.test(child.name) && child.parent.name !== 'w:tabs',
       [node],
     )
-      .map((run) => (run.name.endsWith(':t') ? DomUtils.textContent(run) : ' '))
+      .map((run) => (run.name.endsWith(':t') ? DomUtils.textContent(run) : run.name === 'w:br' ? '\n' : ' '))
       .join('')
       .trim(),
     style = DomUtils.findOne((child) => child.name === 'w:pStyle', [node])?.attribs['w:val'] ?? '',

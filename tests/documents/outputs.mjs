@@ -29,7 +29,7 @@ function jsonText(value, indent = '') {
   return `${is_list ? '[' : '{'}\n${members.join(',\n')}\n${indent}${is_list ? ']' : '}'}`;
 }
 
-async function serve(t, { archive, code }, path) {
+export async function serve(t, { archive, code }, path) {
   const data = join(path, 'data');
   execFileSync('tar', ['-xzf', archive, '--no-same-owner', '-C', path]);
   const clock = new Shim(data, join(path, 'clock'));

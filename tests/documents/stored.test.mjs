@@ -8,30 +8,15 @@ import { test } from 'node:test';
 
 import { top } from '../support/packages.mjs';
 import { scratchFolder } from '../support/program.mjs';
+import { meetings } from './all_meetings.mjs';
 import { outputsOf } from './outputs.mjs';
-import { archiveOf, hashFileOf, meetingNames, scriptHash } from './recordings.mjs';
+import { hashFileOf, meetingNames, scriptHash } from './recordings.mjs';
 
 const STORED = 'tests/documents/stored';
-const RELEASES = join(top, 'tests/releases/data');
 const scratch = scratchFolder();
 
 /** Where the present documents are written. */
 const actual = process.env.SAWT_RENEW_DOCUMENTS === '1' ? STORED : 'build/documents';
-
-/** Of a release's data folder, the workshop with the features that it added. */
-function releaseMeeting(file) {
-  const version = file.replace('.json', ''),
-    { meeting, tied_day, features, workshop } = JSON.parse(readFileSync(join(RELEASES, file))),
-    { code } = meeting ?? tied_day ?? features?.day ?? workshop;
-  return { name: `release_${version}`, archive: join(RELEASES, `${version}.tar.gz`), code };
-}
-
-const meetings = [
-  ...meetingNames.map((name) => ({ name, archive: archiveOf(name) })),
-  ...readdirSync(RELEASES)
-    .filter((file) => file.endsWith('.json'))
-    .map(releaseMeeting),
-];
 
 function assertRecorded(name) {
   const advice = `Run: ./dev documents record ${name}`;

@@ -162,7 +162,7 @@ export async function bundlePage(web, page, hashedNames, dress = (html) => html,
   return {
     html,
     // The server puts this after `script-src` in the page's policy.
-    scriptHash: `${hashOf(code)}${workerSources.length > 0 ? '; worker-src blob:' : ''}`,
+    scriptHash: `${hashOf(code)}${workerSources.length > 0 ? '; worker-src blob:; child-src blob:' : ''}`,
     styleHash: hashOf(style),
     sources: [index, join(web, 'shared/icon.svg'), ...css.sources, ...js.sources, ...workerSources],
   };

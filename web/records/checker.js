@@ -20,11 +20,11 @@ const SETTLE_MS = 1500;
  * @param {object} world
  * @param {Pick<ReturnType<typeof import('./downloads.js').createDownloads>, 'load'>} world.downloads
  * @param {typeof import('../recount/verify.js').verify} world.verify
- * @param {() => import('./displayed_rounds.js').Rounds} [world.displayed]
+ * @param {() => import('./displayed_rounds.js').Displayed} world.displayed
  * @param {() => void} world.onChange
  * @param {() => number} [world.now]
  */
-export function createChecker({ downloads, verify, displayed = () => [], onChange, now = () => Date.now() }) {
+export function createChecker({ downloads, verify, displayed, onChange, now = () => Date.now() }) {
   /** @type {Check} */
   let check = { status: 'none', verdicts: [], book: null, at: 0 };
 
@@ -34,8 +34,8 @@ export function createChecker({ downloads, verify, displayed = () => [], onChang
     onChange();
   }
 
-  /** @type {import('./displayed_rounds.js').Rounds} */
-  let compared = [];
+  /** @type {import('./displayed_rounds.js').Displayed} */
+  let compared = { groups: [], votes: [] };
 
   /** @returns {Promise<Partial<Check>>} */
   async function compare() {

@@ -370,6 +370,7 @@ export function made(what, weights) {
   const options = (what.options ?? []).map((/** @type {any} */ option) => ({ id: option.id, text: option.text }));
   return {
     id: what.id,
+    agenda: what,
     // Early releases accepted numbers of any length. Such a vote is skipped.
     kind: /\d{301}/.test(JSON.stringify(own)) ? 'skipped' : (what.kind ?? 'vote'),
     title: what.title,

@@ -51,8 +51,22 @@ export const METHODS = {
   sheets: method('sheets', 'answers', 'each costs money', poll),
   star: method('rounds', 'points', 'min max low high'),
   stv: method('rounds', 'votes', `${RANKING} equal_ranks variant quota`),
-  words: method('words', 'mentions', 'max_words categories languages', poll),
+  words: method('words', 'mentions', 'max_words categories languages merge_ta_marbuta', poll),
 };
 
 /** @param {import('./replay.js').Item} item */
 export const decides = (item) => item.decides ?? METHODS[item.method].decides;
+
+/** The forms of ballots that their parameters do not tell. @type {Record<string, string>} */
+const BALLOT_FORMS = {
+  ...{ plurality: 'choice', dots: 'dots', allocation: 'points', quadratic: 'points', priority_matrix: 'matrix' },
+  ...{ pairwise_comparison: 'pairs', words: 'texts', sheets: 'sheets', star: 'scores', majority_judgment: 'scores' },
+};
+
+/** @param {string} name of a method */
+export function ballotFormOf(name) {
+  const { params } = METHODS[name];
+  if (params.includes('max_ranked')) return 'ranking';
+  if (params.includes('min_raters')) return 'scores';
+  return BALLOT_FORMS[name] ?? (params.includes('budget') ? 'budget' : 'approval');
+}

@@ -50,6 +50,7 @@ const NAME_BYTES_MAX = 320;
 /**
  * @typedef {object} Item
  * @property {string} id
+ * @property {Record<string, any>} agenda the item as it was added
  * @property {string} kind
  * @property {T} title
  * @property {{id: string, text: T}[]} options
@@ -195,7 +196,7 @@ export function createReplay(upTo = Infinity) {
 }
 
 /**
- * Whether a line of the end tells what the entries before it give. Its signature is for `sawt verify`: a browser offers no check of it over http.
+ * Whether a line of the end tells what the entries before it give. Its signature is checked elsewhere.
  * @param {any} line @param {Uint8Array[]} leaves @param {ReturnType<typeof createTree>} tree @returns {Fault['reason'] | null}
  */
 function endFault(line, leaves, tree) {

@@ -1,6 +1,7 @@
 // Verifies the server's results against its log.
 
 import { compareRounds } from './compare.js';
+import { compareDisplayed } from './compare_displayed.js';
 import { createReplay, summaryOf } from './replay.js';
 
 /** The share of the time that replaying takes, roughly. Counting takes the rest. */
@@ -15,24 +16,32 @@ const PIECE_BYTES = 128 * 1024;
  * @property {import('./replay.js').Summary | null} book
  */
 
-/** @typedef {{item: string, round: number} & Record<string, unknown>} DisplayedRound the fields of a round as a page has them */
+/** @typedef {import('./compare.js').Verdict} Verdict */
+
+/** One verdict for each round, with the differences of all its comparisons. @param {Verdict[]} verdicts */
+function joined(verdicts) {
+  /** @type {Map<string, Verdict>} */
+  const by_round = new Map();
+  for (const verdict of verdicts) {
+    const key = `${verdict.item}/${verdict.round}`,
+      first = by_round.get(key);
+    by_round.set(key, first ? { ...first, differences: [...first.differences, ...verdict.differences] } : verdict);
+  }
+  return [...by_round.values()];
+}
 
 /**
  * The log is read only up to the entry that the results are of, so that an open round can be compared too.
- * @param {{results: Blob, log: Blob, displayed?: DisplayedRound[]}} input `displayed` is compared as well as the results
+ * @param {{results: Blob, log: Blob, displayed?: import('./compare_displayed.js').Displayed}} input `displayed` is compared as well as the results
  * @param {(share: number) => void} [progress] @returns {Promise<Verification>}
  */
-export async function verify({ results, log, displayed = [] }, progress = () => {}) {
+export async function verify({ results, log, displayed }, progress = () => {}) {
   const shown = JSON.parse(await results.text()),
     nothing = { problem: '', verdicts: [], book: null };
   // While a secret vote is open the log ends at its opening, but the results go on.
   if (shown.log_until !== undefined) return { ...nothing, status: 'withheld' };
-  if (shown.counting) return { ...nothing, status: 'failed', problem: 'counting' };
-  for (const { id, rounds } of shown.items)
-    for (const one of displayed.filter(({ item }) => item === id)) {
-      const listed = rounds.find((/** @type {DisplayedRound} */ { round }) => round === one.round);
-      rounds.push({ ...listed, ...one, is_displayed: true });
-    }
+  const is_incomplete = displayed?.votes.some(({ rounds }) => rounds.some(({ tally }) => tally.short));
+  if (shown.counting || is_incomplete) return { ...nothing, status: 'failed', problem: 'counting' };
   const replay = createReplay(shown.entry),
     decoder = new TextDecoder('utf-8', { ignoreBOM: true });
   let rest = '';
@@ -46,7 +55,10 @@ export async function verify({ results, log, displayed = [] }, progress = () => 
   replay.add(rest + decoder.decode());
   const book = replay.finish();
   if (book.newer > 0) return { ...nothing, status: 'failed', problem: 'newer' };
-  const verdicts = compareRounds(book, shown, (share) => progress(REPLAY_SHARE + (1 - REPLAY_SHARE) * share)),
+  const verdicts = joined([
+      ...compareRounds(book, shown, (share) => progress(REPLAY_SHARE + (1 - REPLAY_SHARE) * share)),
+      ...(displayed ? compareDisplayed(book, shown, displayed) : []),
+    ]),
     is_short = book.entries < shown.entry,
     is_right = !is_short && book.faults.length === 0 && verdicts.every(({ differences }) => differences.length === 0);
   return {

@@ -32,10 +32,19 @@ export function serveJob(job) {
 export function runJob(script, input, progress, signal) {
   if (signal?.aborted) return Promise.resolve(null);
   const url = URL.createObjectURL(new Blob([script], { type: 'text/javascript' }));
+  return runWorker(() => new Worker(trustedUrl(url)), input, progress, signal).finally(() => URL.revokeObjectURL(url));
+}
+
+/**
+ * The same for a worker that the caller starts.
+ * @param {() => Worker} start @param {unknown} input @param {(share: number) => void} progress @param {AbortSignal} [signal]
+ * @returns {Promise<any>}
+ */
+export function runWorker(start, input, progress, signal) {
   /** @type {Worker | undefined} */
   let worker;
   return new Promise((resolve, reject) => {
-    worker = new Worker(trustedUrl(url));
+    worker = start();
     worker.onerror = ({ message }) => reject(new Error(message));
     worker.onmessage = ({ data }) => {
       if ('progress' in data) progress(data.progress);
@@ -44,10 +53,7 @@ export function runJob(script, input, progress, signal) {
     };
     signal?.addEventListener('abort', () => resolve(null));
     worker.postMessage(input);
-  }).finally(() => {
-    worker?.terminate();
-    URL.revokeObjectURL(url);
-  });
+  }).finally(() => worker?.terminate());
 }
 
 /** @type {{createScriptURL: (url: string) => string} | undefined} */

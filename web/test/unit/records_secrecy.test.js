@@ -180,6 +180,7 @@ test('while a secret vote is open the check does not judge: the log is kept back
     const checker = createChecker({
       downloads: { load: async (name) => new Blob([name === 'results' ? JSON.stringify(results) : log]) },
       verify,
+      displayed: () => ({ groups: [], votes: [] }),
       onChange() {},
     });
     await checker.run();

@@ -1,0 +1,24 @@
+// The recorded meetings, and one workshop from the data of each release.
+
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { top } from '../support/packages.mjs';
+import { archiveOf, meetingNames } from './recordings.mjs';
+
+const RELEASES = join(top, 'tests/releases/data');
+
+/** Of a release's data folder, the workshop with the features that it added. */
+function releaseMeeting(file) {
+  const version = file.replace('.json', ''),
+    { meeting, tied_day, features, workshop } = JSON.parse(readFileSync(join(RELEASES, file))),
+    { code } = meeting ?? tied_day ?? features?.day ?? workshop;
+  return { name: `release_${version}`, archive: join(RELEASES, `${version}.tar.gz`), code };
+}
+
+export const meetings = [
+  ...meetingNames.map((name) => ({ name, archive: archiveOf(name) })),
+  ...readdirSync(RELEASES)
+    .filter((file) => file.endsWith('.json'))
+    .map(releaseMeeting),
+];

@@ -1,0 +1,140 @@
+// Compares what a page displays with the log. Every member is compared unless NOT_DISPLAYED exempts it, so that a member which the
+// server gains later fails verification until it is compared or listed. Pure.
+
+import { officialRound } from './commands.js';
+import { compareVote } from './compare.js';
+import { mismatches } from './differences.js';
+import { ballotFormOf, decides, METHODS } from './method_table.js';
+import { votesOf } from './results.js';
+
+/** @typedef {import('./compare.js').Difference} Difference */
+/** @typedef {import('./compare.js').Verdict} Verdict */
+/** @typedef {import('./replay.js').Item} Item */
+/** @typedef {Record<string, any>} Members */
+/** @typedef {{vote: Members, rounds: {record: Members, tally: Members}[]}} DisplayedVote */
+/** @typedef {{groups: {id: string, name: unknown}[], votes: DisplayedVote[]}} Displayed */
+
+/** @param {string[]} lists @returns {string[]} */
+const names = (...lists) => lists.join(' ').split(' ');
+
+/** What the results page does not print. */
+export const NOT_DISPLAYED = {
+  vote: names(
+    // For preparing the workshop.
+    'speaker_note outdated originals carries based_on settled',
+    // For running the vote on phones and the projector.
+    'shuffle results batch seconds ends then covered previous chart',
+    // For the plan and the documents, which are not verified here.
+    'role roles assumed_role priorities implied_motion',
+  ),
+  // For the ballot and the plan.
+  option: names('detail answers objective image from'),
+  // How a ballot is filled in and a chart is laid out. The chart's figures are compared.
+  form: names('chart'),
+  // For the console's controls.
+  record: names('seen reopened edited hands voted_on opened'),
+  // The message's envelope, and progress while a vote is open.
+  tally: names('type item entry whole since needs'),
+};
+
+/** @param {Members} members @param {string[]} exempt @returns {Members} */
+const without = (members, exempt) =>
+  Object.fromEntries(Object.entries(members).filter(([name]) => !exempt.includes(name)));
+
+/** @param {Members} expected @param {Members} displayed @returns {Difference[]} */
+const differencesOf = (expected, displayed) =>
+  mismatches(expected, displayed).map(({ path, expected: log, found }) => ({
+    ...{ what: 'detail', field: path.join('.') },
+    ...{ log, shown: found },
+  }));
+
+/** The vote as the log has it. @param {Item} item @returns {Members} */
+function expectedVote(item) {
+  const { form, unit, has_shares } = METHODS[item.method],
+    last = item.rounds[item.rounds.length - 1];
+  return {
+    ...without(item.agenda, ['params', 'options']),
+    ...{ kind: 'vote', title: item.title, options: item.options, secrecy: item.secrecy, runoff_of: item.runoff_of },
+    params: item.own,
+    form: { ballot: ballotFormOf(item.method), result: form, unit, shares: has_shares },
+    ...{ decides: decides(item), in_favour: item.approving, stands: officialRound(item)?.round },
+    ...{ status: last.status, round: last.round, check: last.check, revealed: !!last.is_revealed },
+  };
+}
+
+/** @param {Item} item @param {Members} vote */
+const voteDifferences = (item, vote) =>
+  differencesOf(without(expectedVote(item), NOT_DISPLAYED.vote), {
+    // The official round has a difference of its own kind.
+    ...{ ...without(vote, NOT_DISPLAYED.vote), stands: officialRound(item)?.round },
+    form: without(vote.form ?? {}, NOT_DISPLAYED.form),
+    options: (vote.options ?? []).map((/** @type {Members} */ option) => without(option, NOT_DISPLAYED.option)),
+  });
+
+/**
+ * The recount does not word notices and explanations, so these must equal those of the results route.
+ * @param {import('./replay.js').Round} round @param {Members} listed in the results route @param {DisplayedVote['rounds'][0]} displayed
+ */
+function roundDifferences(round, listed, { record, tally }) {
+  const idsOf = (/** @type {Members} */ { groups = [] }) =>
+      groups.map((/** @type {Members} */ one) => [one.id, one.merged]),
+    // An open page keeps the grouping that a round had when it was sent. That grouping is recounted.
+    is_regrouped = mismatches(idsOf(listed), idsOf(tally)).length > 0,
+    in_tally = ['voters', 'result', 'sheet', 'groups', 'explained'],
+    exempt = is_regrouped ? ['result', 'sheet', 'groups'] : [],
+    of_tally = Object.fromEntries([...in_tally, 'round', 'ballots', 'channels'].map((name) => [name, listed[name]]));
+  return [
+    ...differencesOf(
+      { ...without(listed, [...in_tally, ...NOT_DISPLAYED.record]), stacks: round.merged },
+      without(record, NOT_DISPLAYED.record),
+    ),
+    ...differencesOf(without(of_tally, exempt), without(tally, [...NOT_DISPLAYED.tally, ...exempt])),
+  ];
+}
+
+/**
+ * @param {import('./replay.js').Recount} book @param {Item} item @param {import('./compare.js').ShownItem | undefined} listed
+ * @param {DisplayedVote} displayed @param {Difference[]} common differences of the workshop's groups
+ * @returns {Verdict[]}
+ */
+function compareOne(book, item, listed, { vote, rounds }, common) {
+  const listedRound = (/** @type {number} */ number) => listed?.rounds.find(({ round }) => round === number),
+    as_results = rounds.map(({ record, tally }) => ({
+      // An open round has been compared in the results route.
+      ...(record.status === 'closed' ? tally : (listedRound(record.round) ?? { ballots: 0 })),
+      ...{ ...record, is_displayed: true },
+    })),
+    of_vote = voteDifferences(item, vote);
+  return compareVote(book, item, /** @type {any} */ ({ ...vote, rounds: as_results })).map((verdict) => {
+    const displayed = rounds.find(({ record }) => record.round === verdict.round),
+      round = item.rounds[verdict.round - 1];
+    if (verdict.differences.length > 0 || displayed?.record.status !== 'closed' || !round) return verdict;
+    const own = roundDifferences(round, listedRound(verdict.round) ?? {}, displayed);
+    return { ...verdict, differences: [...of_vote, ...own, ...(displayed.tally.groups?.length ? common : [])] };
+  });
+}
+
+/**
+ * @param {import('./replay.js').Recount} book @param {import('./compare.js').Results} results @param {Displayed} displayed
+ * @returns {Verdict[]} one for each round that the page or the log has opened
+ */
+export function compareDisplayed(book, results, { groups, votes }) {
+  const in_log = votesOf(book),
+    common = differencesOf(
+      { groups: Object.fromEntries(book.context.groups) },
+      { groups: Object.fromEntries(groups.map(({ id, name }) => [id, name])) },
+    );
+  return [
+    ...votes.flatMap((displayed) => {
+      const item = in_log.find(({ id }) => id === displayed.vote.id),
+        listed = results.items.find(({ id }) => id === displayed.vote.id),
+        rounds = displayed.rounds.map(({ record }) => record);
+      return item
+        ? compareOne(book, item, listed, displayed, common)
+        : compareVote(book, undefined, /** @type {any} */ ({ ...displayed.vote, rounds }));
+    }),
+    ...in_log
+      .filter(({ id }) => votes.every(({ vote }) => vote.id !== id))
+      .flatMap((item) => compareVote(book, item, undefined)),
+  ];
+}
