@@ -7,6 +7,7 @@ import { createReplay, summaryOf } from '../recount/replay.js';
 import { describeRound, votesOf } from '../recount/results.js';
 import { ballotsOf } from '../recount/round.js';
 import { detectEncoding } from '../shared/text_input.js';
+import { createSignatureCheck } from './signatures.js';
 
 /** @typedef {import('../recount/compare.js').Verdict} Verdict */
 /** @typedef {import('../recount/replay.js').Recount} Recount */
@@ -18,6 +19,7 @@ import { detectEncoding } from '../shared/text_input.js';
  * @property {'done'|'bad-key'|'bad-code'|'not-a-log'|'failed'} end
  * @property {string} [problem] with the key or the code
  * @property {Finding|null} finding null without the library
+ * @property {Finding} [signatures] in its place
  * @property {import('../recount/replay.js').Summary|null} book of the independent recount
  * @property {import('../shared/wire.js').Workshop|null} workshop none of an altered log
  * @property {Tally[]} tallies
@@ -47,9 +49,15 @@ export async function examine(log, knows, library, { progress, now = () => perfo
   const began = now();
   /** @type {Examined} */
   const result = { end: 'done', finding: null, book: null, workshop: null, tallies: [], verdicts: [], took_ms: 0 };
-  const begun = library?.begin(knows);
+  const signatures = library ? null : createSignatureCheck(knows),
+    begun = signatures?.begun ?? library?.begin(knows);
   if (begun?.problem) return { ...result, end: begun.of === 'code' ? 'bad-code' : 'bad-key', problem: begun.problem };
   const second = createReplay();
+  /** @param {string} line */
+  function addLine(line) {
+    second.add(line);
+    signatures?.add(line);
+  }
   let decoder = new TextDecoder();
   let rest = '';
   const size = log instanceof Uint8Array ? log.length : log.size;
@@ -59,17 +67,19 @@ export async function examine(log, knows, library, { progress, now = () => perfo
     library?.add(bytes);
     const lines = (rest + decoder.decode(bytes, { stream: true })).split('\n');
     rest = lines.pop() ?? '';
-    lines.forEach(second.add);
+    lines.forEach(addLine);
     progress(0.9 * Math.min(1, (at + PIECE) / size));
   }
   rest += decoder.decode();
   result.finding = library?.finish() ?? null;
   const is_cut_off = result.finding?.cut_off ?? (rest.startsWith('{') && !rest.trimEnd().endsWith('}'));
-  if (!is_cut_off) second.add(rest);
+  if (!is_cut_off) addLine(rest);
   const book = second.finish();
   result.book = summaryOf(book);
   if (result.finding?.not_a_log ?? (!book.entries && size > 0)) return { ...result, end: 'not-a-log' };
-  result.workshop = library ? (result.finding?.workshop ?? null) : workshopOf(book);
+  if (signatures) result.signatures = signatures.finish(book, is_cut_off);
+  if (library) result.workshop = result.finding?.workshop ?? null;
+  else if (result.signatures?.verdict !== 'altered') result.workshop = workshopOf(book);
   const items = result.workshop?.items ?? [],
     votes = votesOf(book);
   for (const [index, item] of items.entries()) {

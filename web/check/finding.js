@@ -9,8 +9,7 @@ import { el, keyed, setAttr, setShown, setText } from '../shared/dom.js';
 /** @typedef {import('../shared/store.js').State} State */
 
 /** @param {Examined} examined @returns {number} the first entry that needs a newer version of Sawt, or 0 */
-const newerEntry = ({ finding, book }) =>
-  finding ? (finding.newer ?? 0) : book?.faults.length ? 0 : (book?.newer ?? 0);
+const newerEntry = ({ finding, signatures }) => (finding ?? signatures)?.newer ?? 0;
 
 /** The first sentence. @param {'sound'|'altered'|'unproven'} verdict @param {Finding | null} finding */
 function headline(verdict, finding) {
@@ -53,11 +52,11 @@ export function createFinding(i18n) {
   function update(examined, state) {
     setShown(root, examined !== null);
     if (!examined) return;
-    const { finding, book } = examined;
-    const verdict = finding?.verdict ?? (book?.faults.length ? 'altered' : 'unproven'),
+    const finding = examined.finding ?? examined.signatures ?? null,
+      verdict = finding?.verdict ?? 'unproven',
       fault = finding?.fault;
     setAttr(root, 'data-verdict', verdict);
-    setAttr(root, 'data-programs', finding ? 2 : 1);
+    setAttr(root, 'data-programs', examined.finding ? 2 : 1);
     setAttr(root, 'data-flaw', fault?.what ?? null);
     setAttr(root, 'data-entry', fault?.entry || null);
     setAttr(root, 'data-line', fault?.line || null);
@@ -112,14 +111,17 @@ export function createFinding(i18n) {
   ];
 
   /** @param {Examined} examined @returns {string[]} */
-  function basis({ finding, book, verdicts }) {
-    if (!finding)
-      return [
-        ...(book?.faults ?? [])
-          .slice(0, 1)
-          .map(({ line, reason }) => i18n.t(`fault_${reason.replace(/-/g, '_')}`, { line })),
-        i18n.t('one_program'),
-      ];
+  function basis({ finding, signatures, book, verdicts }) {
+    if (finding) return basisOf(finding, verdicts);
+    const [fault] = book?.faults ?? [];
+    if (fault)
+      return [i18n.t(`fault_${fault.reason.replace(/-/g, '_')}`, { line: fault.line }), i18n.t('altered_no_results')];
+    if (!signatures) return [];
+    return [...basisOf(signatures, verdicts), ...(signatures.verdict === 'altered' ? [] : [i18n.t('one_program')])];
+  }
+
+  /** @param {Finding} finding @param {Examined['verdicts']} verdicts @returns {string[]} */
+  function basisOf(finding, verdicts) {
     const { fault, counts } = finding;
     if (fault?.what === 'code') return [i18n.t('code_no_results')];
     if (finding.verdict === 'altered') {
@@ -130,7 +132,7 @@ export function createFinding(i18n) {
           : `flaw_${fault?.what}`;
       return [
         i18n.t(place, { entry: fault?.entry ?? 0, line: fault?.line ?? 0 }),
-        ...(i18n.lang === 'en' && fault ? [`${fault.text}.`] : []),
+        ...(i18n.lang === 'en' && fault?.text ? [`${fault.text}.`] : []),
         ...(finding.resaved ? [i18n.t('resaved_why')] : []),
         i18n.t('altered_no_results'),
       ];

@@ -290,3 +290,34 @@ test('a secret vote is counted by both programs from what was opened, and has no
   assert.deepEqual([before.tallies[0].result, before.workshop.items[0].check], [undefined, undefined]);
   assert.deepEqual(before.verdicts[0].differences, []);
 });
+
+test('without the library, signatures and check codes lead to the same verdict', async () => {
+  const other = logKey('482913', 7),
+    { finding: whole } = await examined(sealed),
+    early = (await examined(lines.slice(0, 320), {})).finding.code,
+    forged = lines.map((line) => line.replace('"ranking":["C"]', '"ranking":["A"]')),
+    unsigned = [...forged, ...seal(forged, key).slice(0, -1), sealed.at(-1)];
+  const verdicts = [];
+  for (const file of [
+    sealed,
+    lines,
+    [...forged, ...seal(forged, other)],
+    unsigned,
+    sealed.slice(0, -1),
+    [...sealed, lines[5]],
+  ])
+    for (const knows of [{}, { key: key.text }, { code: whole.code }, { code: early }, { code: 'AAAA-AAAA' }]) {
+      const { finding } = await examined(file, knows),
+        { signatures } = await examine(
+          new Blob([`${file.join('\n')}\n`]),
+          { key: '', checkpoint: '', ...knows },
+          null,
+          world,
+        ),
+        factsOf = ({ verdict, proven, code, key: signer }) =>
+          verdict === 'altered' ? [verdict] : [verdict, proven, code, signer];
+      assert.deepEqual(factsOf(signatures), factsOf(finding), `case ${verdicts.length}`);
+      verdicts.push(signatures.verdict);
+    }
+  assert.deepEqual([...new Set(verdicts)].sort(), ['altered', 'sound', 'unproven']);
+});
