@@ -8,6 +8,7 @@
 #include "server/downloads/zip_archive.hpp"
 #include "server/log/stored_images.hpp"
 #include "server/transfer/manifest.hpp"
+#include "server/transfer/key_generation.hpp"
 
 #include <sawt/agenda_json.hpp>
 
@@ -61,7 +62,8 @@ public:
         if (!roster) return roster.error();
         const auto keys = core::read_keys(roster->secrets);
         if (!keys) return make_error_code(boost::system::errc::illegal_byte_sequence);
-        add(secrets_member, core::with_portable_metadata(without_round_keys(roster->secrets, *keys)));
+        add(secrets_member,
+            without_revocation(core::with_portable_metadata(without_round_keys(roster->secrets, *keys))));
         if (const std::optional<std::string>& bytes = roster->bytes; bytes) add(roster_member, *bytes);
         return add_images([](const std::string&) { return true; });
     }

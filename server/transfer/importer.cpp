@@ -136,7 +136,7 @@ import_answer continue_workshop(
     import_result result{import_outcome::added, state.code()};
     workshop_import work;
     work.code = state.code();
-    work.secrets = core::with_portable_metadata(file.secrets, with.workspace);
+    work.secrets = without_revocation(core::with_portable_metadata(file.secrets, with.workspace));
     bool takes_content = true, takes_roster = true;
     std::set<std::string> images = file.images;
     if (stored != nullptr) {

@@ -10,6 +10,7 @@ namespace {
 
 // Outside the check value of the keys, so that earlier versions can still read them.
 constexpr const char* generation_member = "key_generation";
+constexpr const char* revocation_member = "access_revoked";
 
 std::string with_keys_of_generation(const std::string& secrets, const core::page_keys& keys, std::uint64_t generation) {
     nlohmann::json changed = nlohmann::json::parse(core::with_page_keys(secrets, keys));
@@ -31,7 +32,19 @@ std::string with_reset_keys(const std::string& secrets, const core::page_keys& f
     return with_keys_of_generation(secrets, fresh, std::max(key_generation(secrets) + 1, now));
 }
 
+std::string with_revocation(const std::string& secrets) {
+    nlohmann::json changed = nlohmann::json::parse(secrets);
+    changed[revocation_member] = true;
+    return changed.dump();
+}
+
+std::string without_revocation(const std::string& secrets) {
+    nlohmann::json changed = nlohmann::json::parse(secrets);
+    return changed.erase(revocation_member) > 0 ? changed.dump() : secrets;
+}
+
 std::string with_newer_keys(const std::string& secrets, const std::string& other) {
+    if (nlohmann::json::parse(secrets).contains(revocation_member)) return secrets;
     const auto keys = core::read_keys(other);
     const std::uint64_t generation = keys ? key_generation(other) : 0;
     if (!keys || generation <= key_generation(secrets)) return secrets;

@@ -18,7 +18,12 @@ std::uint64_t key_generation(const std::string& secrets);
 // always grows, even if the clock is behind.
 std::string with_reset_keys(const std::string& secrets, const core::page_keys& fresh, std::int64_t now_ms);
 
-// `secrets` with the access keys of `other`, if those are of a later generation.
+// Records that somebody lost access to this workshop here. That person may still have a copy and reset its keys, so no
+// file changes the keys from then on. The record belongs to this computer, and is taken out of workshop files.
+std::string with_revocation(const std::string& secrets);
+std::string without_revocation(const std::string& secrets);
+
+// `secrets` with the access keys of `other`, if those are of a later generation and `secrets` records no revocation.
 std::string with_newer_keys(const std::string& secrets, const std::string& other);
 
 }  // namespace sawt::transfer

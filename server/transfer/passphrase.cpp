@@ -74,12 +74,28 @@ std::string with_digits(std::string passphrase, utf8proc_int32_t wanted_zero) {
     return passphrase;
 }
 
-// Files are encrypted under Western digits. Version 0.4.0 used the digits as they were typed.
+// Some keyboards type lam with alef as one character, and others as two.
+constexpr std::array<std::pair<std::string_view, std::string_view>, 4> lam_alef{
+    {{"\uFEFB", "\u0644\u0627"}, {"\uFEF7", "\u0644\u0623"}, {"\uFEF9", "\u0644\u0625"}, {"\uFEF5", "\u0644\u0622"}}};
+
+std::string without_ligatures(std::string passphrase) {
+    for (const auto& [ligature, letters] : lam_alef) boost::replace_all(passphrase, ligature, letters);
+    return passphrase;
+}
+
+std::string with_ligatures(std::string passphrase) {
+    for (const auto& [ligature, letters] : lam_alef) boost::replace_all(passphrase, letters, ligature);
+    return passphrase;
+}
+
+// Files are encrypted under the first of these. Up to 0.4.0 digits were used as they were typed, and up to 0.5.0
+// ligatures.
 std::vector<std::string> spellings_of(const std::string& passphrase) {
     std::vector<std::string> spellings;
-    for (const std::string& one : {with_digits(passphrase, zeros[0]), passphrase, with_digits(passphrase, zeros[1]),
-             with_digits(passphrase, zeros[2])})
-        if (std::ranges::find(spellings, one) == spellings.end()) spellings.push_back(one);
+    for (const std::string& text : {without_ligatures(passphrase), passphrase, with_ligatures(passphrase)})
+        for (const std::string& one :
+            {with_digits(text, zeros[0]), text, with_digits(text, zeros[1]), with_digits(text, zeros[2])})
+            if (std::ranges::find(spellings, one) == spellings.end()) spellings.push_back(one);
     return spellings;
 }
 
@@ -102,7 +118,7 @@ bool is_encrypted(const platform::file& bytes) {
 file_or_problem encrypt_file(const platform::file& plain, const std::string& passphrase) {
     stream_bytes salt(salt_bytes), header(stream_header_bytes);
     randombytes_buf(salt.data(), salt.size());
-    const auto key = derive_key(with_digits(passphrase, zeros[0]), salt);
+    const auto key = derive_key(spellings_of(passphrase).front(), salt);
     if (!key) return no_key();
     auto made = platform::file::scratch();
     if (!made) return storage_problem(made.error());

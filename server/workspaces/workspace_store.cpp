@@ -26,7 +26,7 @@ std::string without_old_access(const std::string& secrets, std::int64_t now_ms) 
     core::workshop_metadata metadata = core::read_metadata(secrets);
     metadata.watch_links.clear();
     const core::page_keys fresh{random_page_key(), random_page_key(), random_page_key()};
-    return core::with_metadata(transfer::with_reset_keys(secrets, fresh, now_ms), metadata);
+    return transfer::with_revocation(core::with_metadata(transfer::with_reset_keys(secrets, fresh, now_ms), metadata));
 }
 
 maybe_problem set_name(directory& all, const std::string& id, std::string_view typed) {

@@ -184,3 +184,13 @@ test('a passphrase works with any kind of digits, also for a file that was encry
     assert.equal((await open(ready, file, { passphrase: 'ورشة 2028' })).error.reason, 'wrong-passphrase');
   }
 });
+
+test('lam with alef opens a file, whether it is typed as one character or as two', async (t) => {
+  const { ready } = await emptyServer(t),
+    { code } = await create(ready, { sawt: 1, title: 'Sample', languages: ['en'], items: [] }),
+    forms = ['س\uFEFBم عليكم', 'سلام عليكم'];
+  for (const [saved, typed] of [forms, [...forms].reverse()]) {
+    const file = await save(ready, code, { template: true, passphrase: saved });
+    assert.equal((await open(ready, file, { passphrase: typed })).outcome, 'created');
+  }
+});
