@@ -74,6 +74,7 @@ bool api::answer_remote(const net::request& asked, const answer& done) {
 
 void api::online_status(const net::request& asked, room_host* /*unused*/, const answer& done) {
     if (online_ == nullptr) return no_route(asked, nullptr, done);
+    online_->note_viewed();
     const online::access_status now = online_->status();
     nlohmann::json status = online::to_json(now.chosen);
     const online::address_status& reach = now.reach;
@@ -81,6 +82,8 @@ void api::online_status(const net::request& asked, room_host* /*unused*/, const 
         {"new_address", reach.new_address}, {"message", reach.message}, {"output", now.output}, {"port", now.port},
         {"reached", now.is_reached}, {"has_program", !now.chosen.program.empty()},
         {"can_choose_program", is_desktop_client(asked)}});
+    if (!reach.choices.empty()) status["choices"] = reach.choices;
+    if (!now.chosen.unconfirmed_url.empty()) status["unconfirmed_url"] = now.chosen.unconfirmed_url;
     if (!now.chosen.unconfirmed.empty()) status["unconfirmed_program"] = online::to_json(now.chosen.unconfirmed);
     if (!is_desktop_client(asked)) {  // a command may hold a token
         status.erase("command");

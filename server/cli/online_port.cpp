@@ -34,6 +34,12 @@ online_port::online_port(const serve_options& with, std::vector<boost::asio::io_
                   const online::access_state state = now.reach.state;
                   rooms_->set_online({now.reach.published, state != online::access_state::connected,
                       now.chosen.workshops, state == online::access_state::unconfirmed});
+              },
+              [this](const std::set<std::string>& codes) {
+                  return std::ranges::any_of(codes, [&](const std::string& code) {
+                      const auto host = rooms_->find(code);
+                      return host != nullptr && host->is_live_meeting();
+                  });
               }}) {
     limits_.connections_max = std::min<std::size_t>(connections_max / 10, 2000);
     limits_.socket_silence_s = 12;  // a tunnel keeps its connections open when the internet goes silent

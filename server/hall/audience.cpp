@@ -137,6 +137,11 @@ std::size_t audience::behind() const {
     return all;
 }
 
+void audience::dismiss_revoked_watchers() {
+    for (const seat& at : seats_)
+        if (at.who != nullptr) at.who->end_if_revoked();
+}
+
 void audience::dismiss_all(std::string_view reason) {
     for (const seat& at : seats_)
         if (at.who != nullptr) at.who->say_bye(reason);

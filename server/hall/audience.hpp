@@ -37,6 +37,7 @@ public:
 
     void hear(std::vector<saying> all);
     void dismiss_all(std::string_view reason);
+    void dismiss_revoked_watchers();
 
     // How many do not take what waits for them.
     std::size_t behind() const;

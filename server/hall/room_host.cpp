@@ -265,12 +265,22 @@ std::shared_ptr<const core::workshop_metadata> room_host::metadata() const {
 void room_host::take_metadata(core::workshop_metadata stored) {
     auto fresh = std::make_shared<const core::workshop_metadata>(std::move(stored));
     const std::scoped_lock lock(label_lock_);
+    const auto is_revoked = [&](const core::watch_link& link) { return fresh->find_watch_link(link.token) == nullptr; };
+    const bool has_revoked = metadata_ != nullptr && std::ranges::any_of(metadata_->watch_links, is_revoked);
     metadata_ = std::move(fresh);
+    // Each core does this before it delivers anything that the room says from now on.
+    for (std::uint32_t core = 0; has_revoked && core < cores_.size(); ++core)
+        asio::post(*cores_[core], [self = shared_from_this(), core] {
+            if (self->audiences_[core]) self->audiences_[core]->dismiss_revoked_watchers();
+        });
 }
+
+bool room_host::is_live_meeting() const { return sessions() > 0 && !is_survey_.load(std::memory_order_relaxed); }
 
 // Only this core writes it, so it may look without the lock.
 void room_host::note_label() {
     const workshop& state = room_.state();
+    is_survey_.store(plan().rules.self_paced, std::memory_order_relaxed);
     if (label_.title == plan().title && label_.sample == plan().sample && label_.archived == state.is_archived() &&
         label_.activity == activity_of(state) && label_.languages == plan().languages)
         return;

@@ -73,6 +73,7 @@ public:
     };
     static label label_of(const workshop& state);
     label named() const;
+    bool is_live_meeting() const;                              // it is no survey, and somebody is connected
     std::shared_ptr<const core::identity> identities() const;  // as they are now
     void take_keys(const core::page_keys& fresh);
     std::shared_ptr<const core::workshop_metadata> metadata() const;
@@ -227,6 +228,7 @@ private:
     std::vector<std::atomic<std::size_t>> behind_;  // clients there that do not take what waits for them
     std::vector<std::atomic<std::chrono::milliseconds>> tally_intervals_;
     std::atomic<std::size_t> sessions_ = 0;
+    std::atomic<bool> is_survey_ = false;
     std::atomic<bool> saving_ = true;
     std::atomic<bool> stopped_ = false;
     std::atomic<bool> dormant_ = false;

@@ -152,6 +152,10 @@ void session::on_look(net::moment now) {
     const auto within = std::chrono::seconds(late_ ? late_hello_within_s : hello_within_s);
     if (!greeted_ && now - window_.began >= within) say_bye("hello-late");
     if (is_online_ != nullptr && !*is_online_) say_bye("online-off");
+    end_if_revoked();
+}
+
+void session::end_if_revoked() {
     if (watch_token_ != nullptr && in_->metadata()->find_watch_link(*watch_token_) == nullptr) say_bye("key-changed");
 }
 

@@ -65,6 +65,7 @@ public:
     bool is_paced() const { return is_paced_; }
     void say_bye(std::string_view reason, core::language in);
     void say_bye(std::string_view reason) { say_bye(reason, lang_); }
+    void end_if_revoked();  // if it came by a watch link that no longer exists
 
 private:
     void on_text(std::string_view text) override;

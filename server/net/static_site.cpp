@@ -97,8 +97,10 @@ std::string page_policy(std::string_view script_hash, std::string_view style_has
     if (!public_origin.empty() && !public_origin.ends_with("://" + std::string(host)))
         policy.append(" ws").append(public_origin.substr(4));  // http and https become ws and wss
     if (frames == framing::frames_own) policy.append("; frame-src 'self' blob:");
-    policy.append("; base-uri 'none'; form-action 'none'; frame-ancestors ");
-    policy.append(frames == framing::framed_by_any ? "*" : frames == framing::framed_by_own ? "'self'" : "'none'");
+    policy.append("; base-uri 'none'; form-action 'none'");
+    // `frame-ancestors *` would refuse local files and sandboxed frames.
+    if (frames != framing::framed_by_any)
+        policy.append("; frame-ancestors ").append(frames == framing::framed_by_own ? "'self'" : "'none'");
     policy.append("; require-trusted-types-for 'script'");
     return policy;
 }

@@ -34,7 +34,14 @@ void access::start(const tunnel_program& program, const std::string& url) {
     const std::scoped_lock changes(changing_);
     settings chosen = read_settings(files_);
     if (!program.empty()) chosen.program = program;
-    if (!url.empty()) chosen.url = url;
+    if (!url.empty()) {
+        chosen.url = url;
+        chosen.unconfirmed_url.clear();
+    }
+    if (!chosen.unconfirmed_url.empty() && !chosen.workshops.empty())
+        spdlog::warn(
+            "online.json in the data folder names a public address, so online access waits; if you trust it, "
+            "confirm it under Online access on the start page, or pass it with --online-url");
     if (!chosen.unconfirmed.empty() && chosen.program.empty())
         spdlog::warn("online.json in the data folder names a tunnel program, which is not run; if you trust it, {}",
             files_.program_file.empty() ? "pass it with --tunnel-ssh or --tunnel-command"
@@ -56,7 +63,8 @@ std::optional<std::string> access::change(const nlohmann::json& changes) {
     if (const auto* why = std::get_if<std::string>(&changed)) return *why;
     const auto& chosen = std::get<settings>(changed);
     // Workshops that wait for a program to be confirmed can still be taken offline one by one.
-    const bool only_removes = !before.unconfirmed.empty() && std::ranges::includes(before.workshops, chosen.workshops);
+    const bool only_removes = !(before.unconfirmed.empty() && chosen.unconfirmed_url.empty()) &&
+        std::ranges::includes(before.workshops, chosen.workshops);
     if (!chosen.workshops.empty() && chosen.url.empty() && chosen.program.empty() && !only_removes)
         return "give a public address, or a tunnel program that prints one";
     if (const auto address = changes.find("accept_address"); address != changes.end()) {
@@ -74,10 +82,11 @@ void access::apply(const settings& chosen) {
     access_status now = status();
     // Another workshop does not restart the tunnel, which might change its address.
     const bool keeps_tunnel = watch() != nullptr && !chosen.workshops.empty() && now.chosen.url == chosen.url &&
-        now.chosen.program == chosen.program;
+        now.chosen.program == chosen.program && chosen.unconfirmed_url.empty();
     if (!keeps_tunnel) end_tunnel();
     address_status idle;
     if (!chosen.workshops.empty()) idle = {access_state::down, "no-program", chosen.url, chosen.url, "", ""};
+    if (!chosen.workshops.empty() && !chosen.unconfirmed_url.empty()) idle.cause = "unconfirmed-address";
     try {
         if (now.port.empty() && !chosen.workshops.empty()) now.port = hooks_.open_port();
     } catch (const std::runtime_error& why) {
@@ -93,7 +102,7 @@ void access::apply(const settings& chosen) {
         for (const std::string& code : chosen.workshops)
             admitted_.try_emplace(code, std::make_shared<std::atomic<bool>>(true));
     }
-    const bool has_address = !chosen.url.empty() || !chosen.program.empty();
+    const bool has_address = chosen.unconfirmed_url.empty() && (!chosen.url.empty() || !chosen.program.empty());
     if (!keeps_tunnel && !chosen.workshops.empty() && !now.port.empty() && has_address) start_tunnel(chosen, now.port);
     report();
 }
@@ -106,7 +115,9 @@ void access::end_tunnel() {
 }
 
 void access::start_tunnel(const settings& chosen, const std::string& port) {
-    const auto started = std::make_shared<address_watch>(chosen.url, earlier_address(chosen), [this] { report(); });
+    const auto started = std::make_shared<address_watch>(
+        chosen.url, earlier_address(chosen), [this] { report(); },
+        [this] { return hooks_.has_live_meeting(status().chosen.workshops); });
     {
         const std::scoped_lock guard(lock_);
         watch_ = started;
@@ -117,6 +128,11 @@ void access::start_tunnel(const settings& chosen, const std::string& port) {
         [this](const std::string& line) { take_line(printable(line)); },
         [started](const std::string& why) {
             started->tell([&](reachability& state, auto) { state.program_ended(printable(why)); });
+        },
+        [started] {
+            bool is_needed = false;
+            started->tell([&](reachability& state, reachability::time now) { is_needed = state.needs_restart(now); });
+            return is_needed;
         }};
     tunnel_ = std::make_unique<tunnel>(arguments_of(chosen.program, port, !chosen.url.empty()), std::move(told));
 }
@@ -168,6 +184,11 @@ void access::remember_address(const access_status& now) {
         now.chosen.url.empty() ? published_address{now.reach.published, now.chosen.workshops} : published_address{};
     if (std::exchange(published_, address) == address) return;
     if (const auto why = write_published(files_, address)) spdlog::warn("the public address is not stored: {}", *why);
+}
+
+void access::note_viewed() {
+    if (const auto running = watch())
+        running->tell([](reachability& state, reachability::time now) { state.in_use(now); });
 }
 
 void access::note_participant() {

@@ -28,6 +28,7 @@ public:
         // Opens the participants' port, and returns its number. Throws std::runtime_error with the cause.
         std::function<std::string()> open_port;
         std::function<void(const access_status&)> changed;  // on any thread, one call at a time
+        std::function<bool(const std::set<std::string>& workshops)> has_live_meeting;  // on any thread
     };
 
     access(settings_files files, hooks to) : files_(std::move(files)), hooks_(std::move(to)) {}
@@ -41,6 +42,9 @@ public:
     std::optional<std::string> change(const nlohmann::json& changes);
 
     access_status status() const;
+
+    // The start page is showing the status, so it should be fresh.
+    void note_viewed();
 
     // Valid for as long as this object.
     std::string_view address() const;

@@ -28,9 +28,10 @@ std::string random_code() {
     return to_hex(bytes);
 }
 
-address_watch::address_watch(
-    const std::string& fixed_url, const std::string& earlier_url, std::function<void()> changed)
+address_watch::address_watch(const std::string& fixed_url, const std::string& earlier_url,
+    std::function<void()> changed, std::function<bool()> is_in_use)
     : changed_(std::move(changed)),
+      is_in_use_(std::move(is_in_use)),
       state_(fixed_url, std::chrono::steady_clock::now(), earlier_url),
       told_(state_.status(std::chrono::steady_clock::now())),
       thread_([this] { keep_checking(); }) {}
@@ -67,8 +68,10 @@ void address_watch::keep_checking() {
     reachability::time checked_at;
     for (; !is_stopping_; std::this_thread::sleep_for(std::chrono::milliseconds(100))) {
         std::vector<std::string> due;
-        tell([&](const reachability& state, reachability::time now) {
-            due = state.addresses_to_check();
+        const bool is_used = is_in_use_();
+        tell([&](reachability& state, reachability::time now) {
+            if (is_used) state.in_use(now);
+            due = state.addresses_to_check(now);
             if (std::exchange(checked, due) == due && now - checked_at < state.pause_between_checks(now)) due.clear();
         });
         for (const std::string& address : due) {
@@ -82,10 +85,10 @@ void address_watch::keep_checking() {
             const check_result result = result_of(client.get(address, target), answer);
             if (is_stopping_) return;
             tell([&](reachability& state, reachability::time now) {
-                state.checked(address, result);
+                state.checked(address, result, now);
                 checked_at = now;
             });
-            if (result == check_result::reached) break;
+            if (status().state == access_state::connected) break;
         }
     }
 }

@@ -13,8 +13,10 @@ namespace sawt::online {
 
 class address_watch {
 public:
-    // `changed` is called on any thread, with no lock held, whenever the status may have changed.
-    address_watch(const std::string& fixed_url, const std::string& earlier_url, std::function<void()> changed);
+    // `changed` is called on any thread, with no lock held, whenever the status may have changed. `is_in_use` is
+    // asked ten times a second.
+    address_watch(const std::string& fixed_url, const std::string& earlier_url, std::function<void()> changed,
+        std::function<bool()> is_in_use);
     ~address_watch() { stop(); }
     void stop();
 
@@ -28,6 +30,7 @@ private:
     void keep_checking();
 
     const std::function<void()> changed_;
+    const std::function<bool()> is_in_use_;
     mutable std::mutex lock_;  // guards the next four
     reachability state_;
     address_status told_;

@@ -28,6 +28,7 @@ struct address_status {
     std::string published;    // the one in participants' links; "" until one has worked, unless the user gave it
     std::string new_address;  // works, and waits for the user to replace the published one
     std::string message;      // why the program ended
+    std::vector<std::string> choices{};  // several addresses lead here, and the user must choose
     friend bool operator==(const address_status&, const address_status&) = default;
 };
 
@@ -42,15 +43,21 @@ public:
     void program_printed(const std::string& address, time now);
     void program_ended(const std::string& why);
 
-    std::vector<std::string> addresses_to_check() const;
+    std::vector<std::string> addresses_to_check(time now) const;
     std::chrono::seconds pause_between_checks(time now) const;
-    void checked(const std::string& address, check_result result);
+    void checked(const std::string& address, check_result result, time now);
+
+    // Someone would notice a cut now. Otherwise checks are rare, because tunnel services count requests.
+    void in_use(time now) { used_ = now; }
+
+    // The printed address has led elsewhere for a while. Only a new run of the program can give another.
+    bool needs_restart(time now) const;
 
     // Someone opened the test link of this address, or a participant's link.
     void tested(const std::string& address);
     void participant_arrived();
 
-    // False unless it is the `new_address`.
+    // False unless it is the `new_address` or one of the `choices`.
     bool accept(const std::string& address);
 
     address_status status(time now) const;
@@ -58,8 +65,13 @@ public:
 private:
     struct candidate {
         std::string address;
+        time first_check{};
         check_result result = check_result::no_answer;
+        bool is_ruled_out = false;  // it has failed since another address led here
     };
+
+    void choose_among_candidates(candidate& checked);
+    std::vector<std::string> reached_addresses() const;
 
     void confirm(const std::string& address);
     candidate* find(const std::string& address);
@@ -71,8 +83,11 @@ private:
     std::string tested_;                 // the address that a phone has tested
     std::string failure_;                // of the program, until an address works again
     time started_;
+    time used_;
     std::optional<time> first_printed_;
+    std::optional<time> wrong_since_;  // of the settled address
     unsigned failed_checks_ = 0;
+    bool is_published_known_;  // false while only the data folder says so
     bool is_running_ = true;
     bool is_settled_ = false;
     bool is_up_ = false;

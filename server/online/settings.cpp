@@ -46,6 +46,7 @@ std::variant<settings, std::string> with_changes(settings before, const nlohmann
         before.program = {changes.value("ssh", before.program.ssh),
             changes.value("remote_port", before.program.remote_port), changes.value("command", before.program.command)};
         if (changes.contains("ssh") || changes.contains("command")) before.unconfirmed = {};
+        if (changes.contains("url")) before.unconfirmed_url.clear();
     } catch (const nlohmann::json::exception&) {
         return "workshops must be a list of codes, remote_port a number, and url, ssh and command texts";
     }
@@ -61,17 +62,19 @@ std::variant<settings, std::string> with_changes(settings before, const nlohmann
 settings read_settings(const settings_files& from) {
     settings read = from.data_folder.empty() ? settings{} : read_file(from.data_folder / settings_file);
     read.unconfirmed = std::exchange(read.program, {});
-    if (!from.program_file.empty()) read.program = read_file(from.program_file).program;
+    const settings own = from.program_file.empty() ? settings{} : read_file(from.program_file);
+    read.program = own.program;
+    if (read.url != own.url) read.unconfirmed_url = std::exchange(read.url, {});
     if (read.unconfirmed == read.program) read.unconfirmed = {};
     return read;
 }
 
 std::optional<std::string> write_settings(const settings_files& to, const settings& chosen) {
     if (!to.program_file.empty())
-        if (auto why = write_file(to.program_file, to_json(chosen.program))) return why;
+        if (auto why = write_file(to.program_file, to_json(settings{{}, chosen.url, chosen.program, {}}))) return why;
     if (to.data_folder.empty()) return std::nullopt;
-    return write_file(
-        to.data_folder / settings_file, to_json(settings{chosen.workshops, chosen.url, chosen.unconfirmed, {}}));
+    const std::string& url = chosen.url.empty() ? chosen.unconfirmed_url : chosen.url;
+    return write_file(to.data_folder / settings_file, to_json(settings{chosen.workshops, url, chosen.unconfirmed, {}}));
 }
 
 published_address read_published(const settings_files& from) {

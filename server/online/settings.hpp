@@ -1,5 +1,6 @@
-// The settings of online access, and their files. A data folder may come from someone else, so a program that its file
-// names is never run. The desktop app keeps the program in a file of the user's own, outside that folder.
+// The settings of online access, and their files. A data folder may come from someone else, so a program or an
+// address that its file names is not used until the user confirms it. The desktop app keeps both in a file of the
+// user's own, outside that folder.
 #pragma once
 
 #include "server/online/tunnel_program.hpp"
@@ -16,7 +17,8 @@ struct settings {
     std::set<std::string> workshops;  // the codes of those that are online
     std::string url;                  // "" takes the address from the program's output
     tunnel_program program;
-    tunnel_program unconfirmed;  // what the data folder names; only shown
+    tunnel_program unconfirmed;     // what the data folder names; only shown
+    std::string unconfirmed_url{};  // likewise
 };
 
 nlohmann::json to_json(const tunnel_program& program);

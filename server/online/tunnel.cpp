@@ -46,7 +46,7 @@ std::string tunnel::run_once() {
     if (!program) return "cannot run " + arguments_.front() + ": " + program.error().message();
     told_.started();
     std::string line, last_line = arguments_.front() + " has ended";
-    while (!is_stopping_) {
+    while (!is_stopping_ && !told_.needs_restart()) {
         const auto output = program->read(poll_time);
         for (const char letter : output.value_or("\n")) {
             if (letter != '\n' && letter != '\r' && line.size() < output_line_bytes_max) line += letter;

@@ -16,6 +16,7 @@ public:
         std::function<void()> started;
         std::function<void(const std::string& line)> printed;  // never a blank line
         std::function<void(const std::string& why)> ended;
+        std::function<bool()> needs_restart;
     };
 
     tunnel(std::vector<std::string> arguments, listener told);

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { describe, test } from 'node:test';
 
 import { Connection, Facilitator } from '../support/client.mjs';
+import { call } from '../support/http.mjs';
 import { until } from '../support/until.mjs';
 import { standIn, startLaptop } from './laptop.mjs';
 import { startService, useOwnNetwork } from './mock_service.mjs';
@@ -117,6 +118,10 @@ describe('online access', { concurrency: true }, () => {
     assert.equal((await reachesState(laptop, 'down')).cause, 'no-answer');
     await until('the console is told', () => newest('join')?.join.online.down && newest('room').cut_off?.makers === 1);
     await desk.act('close', { item: 'first' });
+    assert.match(
+      await (await call(laptop.workshop, 'report.html?lang=en')).text(),
+      /had not voted when voting closed: 1\./,
+    );
     await desk.act('open', { item: 'second' });
     const room = await until('the next vote is counted', () => newest('room').item === 'second' && newest('room'));
     assert.deepEqual(room.cut_off, { makers: 1 });

@@ -42,7 +42,7 @@ for (const { version, expected } of releases)
     if (expected.tied_day) await assertTiedDay(server.ready, expected.tied_day);
     if (expected.meeting) await assertMeeting(server.ready, expected.meeting);
     if (expected.online_url)
-      assert.equal((await (await admin(server.ready, 'online')).json()).url, expected.online_url);
+      assert.equal((await (await admin(server.ready, 'online')).json()).unconfirmed_url, expected.online_url);
     assert.equal(await server.get('checkpoint'), expected.checkpoint);
     assert.deepEqual(closedRounds(await server.get('results')), expected.rounds);
 

@@ -195,8 +195,8 @@ test('only the watch page may be framed by another site', async (t) => {
     { token } = await addWatchLink(ready, workshop),
     { id } = await addLink(ready, 'viewer', 'all'),
     ancestors = async (path) =>
-      /frame-ancestors ([^;]+)/.exec((await request(ready, path)).headers.get('content-security-policy'))[1];
-  assert.equal(await ancestors(`/watch/${token}`), '*');
+      /frame-ancestors ([^;]+)/.exec((await request(ready, path)).headers.get('content-security-policy'))?.[1];
+  assert.equal(await ancestors(`/watch/${token}`), undefined);
   for (const path of ['/desk', `/workspace/${id}`, ...['/', '/stage/', '/desk/'].map((page) => page + workshop.code)])
     assert.match(await ancestors(path), /^'(none|self)'$/, path);
 });

@@ -19,7 +19,7 @@ export const openWatchDialog = (host, api, code) => void showDialog(host, () => 
 /** HTML for a website. @param {string} url @param {string} title */
 function embedCode(url, title) {
   const escaped = (/** @type {string} */ text) => text.replace(/[&"<>]/g, (sign) => `&#${sign.charCodeAt(0)};`);
-  return `<iframe src="${escaped(url)}" title="${escaped(title)}" width="960" height="540"></iframe>`;
+  return `<iframe src="${escaped(url)}" title="${escaped(title)}" width="960" height="540" style="max-width:100%;height:auto;aspect-ratio:16/9;border:0"></iframe>`;
 }
 
 /** @param {{api: AdminApi, code: string}} props */

@@ -23,6 +23,8 @@ import { fetchWith, linkPrefix, unveiled } from '../../shared/shown_key.js';
  * @property {'off' | 'connecting' | 'connected' | 'down' | 'unconfirmed'} state
  * @property {string} cause
  * @property {string} new_address
+ * @property {string[]} [choices]
+ * @property {string} [unconfirmed_url]
  * @property {string[]} output
  * @property {OnlineSettings} [unconfirmed_program]
  * @property {string[]} workshops

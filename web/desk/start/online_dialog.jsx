@@ -90,7 +90,7 @@ function OnlineDialog({ page, code, online }) {
       )}
       <ErrorText>{problem}</ErrorText>
       {is_on ? (
-        <OnlineState online={online} code={code} onAccept={() => answer({ accept_address: online.new_address })} />
+        <OnlineState online={online} code={code} onAnswer={answer} />
       ) : (
         <>
           <p>{t('online_about')}</p>
@@ -143,8 +143,19 @@ function UnconfirmedProgram({ online, program, onAnswer }) {
   );
 }
 
-/** @param {{online: Online, code: string, onAccept: () => unknown}} props */
-function OnlineState({ online, code, onAccept }) {
+/** @param {{act: string, url: string, run: () => unknown}} props */
+function AddressChoice({ act, url, run }) {
+  const { t } = useI18n();
+  return (
+    <p class="row">
+      <bdi dir="ltr">{url}</bdi>
+      <Button act={act} label={t('online_use_address')} run={run} />
+    </p>
+  );
+}
+
+/** @param {{online: Online, code: string, onAnswer: (changes: import('./admin_api.js').OnlineSettings) => unknown}} props */
+function OnlineState({ online, code, onAnswer }) {
   const { t } = useI18n(),
     { address, cause, message, output, port, reached, state, test } = online;
   const lines = state === 'connected' ? [] : [...output.filter((line) => line !== message), message].filter(Boolean),
@@ -162,7 +173,24 @@ function OnlineState({ online, code, onAccept }) {
           )}
         </p>
       )}
-      {online.new_address && <Button act="accept-address" label={t('online_accept')} tone="act" run={onAccept} />}
+      {online.new_address && (
+        <Button
+          act="accept-address"
+          label={t('online_accept')}
+          tone="act"
+          run={() => onAnswer({ accept_address: online.new_address })}
+        />
+      )}
+      {online.choices?.map((url) => (
+        <AddressChoice key={url} act="choose-address" url={url} run={() => onAnswer({ accept_address: url })} />
+      ))}
+      {online.unconfirmed_url && (
+        <AddressChoice
+          act="confirm-address"
+          url={online.unconfirmed_url}
+          run={() => onAnswer({ url: online.unconfirmed_url })}
+        />
+      )}
       {lines.length > 0 && (
         <figure class="online-output">
           <figcaption class="soft small">{t('online_output')}</figcaption>
