@@ -124,6 +124,7 @@ std::optional<deed> deed_named(std::string_view name);
 struct attendance {
     std::uint64_t all = 0;
     std::map<std::string, std::uint64_t, std::less<>> by_group;  // "" for no group; empty in a secret vote
+    std::uint64_t cut_off = 0;  // online participants who had lost their connection and had not voted
 
     std::uint64_t of(std::string_view group) const;
 };

@@ -346,6 +346,7 @@ public:
     // Who can vote in a round: of a closed one as it was at the close, of all others those who have joined by now.
     // Where the item says how many are entitled, they are `all`, even if more have voted.
     attendance could_vote(const item_state& of, const vote_round& round) const;
+    attendance joined(const vote_round& round) const;  // what counts if a closing entry has no attendance
     std::vector<std::string> group_ids() const;
 
     // The first entry of a once_key, with its leaf, and why it was refused if it was.
@@ -395,7 +396,6 @@ private:
     void take_open(item_state& it, const act& done, const moment& at);
     void take_close(item_state& it, const act& done, utc_seconds at);
     void take_amend(item_state& it, const act& done, const moment& at);
-    attendance joined(const vote_round& round) const;
     void settle_groups(std::uint64_t heads_for_one = 1, std::optional<utc_seconds> chosen_before = {});
     void take_show(const act& done);
     void take_lock(const act& done, utc_seconds at);

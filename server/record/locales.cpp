@@ -39,6 +39,8 @@ std::string likely_script(const language_tag& tag) {
 
 // The same language in the same script: "zh-CN" and "zh-Hans", but not "zh-TW".
 bool is_same_language(const language_tag& tag, std::string_view other) {
+    const auto is_norwegian = [](std::string_view code) { return code == "no" || code == "nb" || code == "nn"; };
+    if (is_norwegian(tag.code)) return is_norwegian(other.substr(0, other.find('-')));
     if (!other.starts_with(tag.code)) return false;
     const auto parsed = parse_language_tag(other);
     return parsed && parsed->code == tag.code && likely_script(*parsed) == likely_script(tag);

@@ -379,7 +379,16 @@ event member_registry::with_heads(event decided) {
     const bool closes = done != nullptr && (done->what == deed::close || (done->what == deed::annul && !done->option));
     const item_state* it = closes ? state_.find(done->item) : nullptr;
     const bool is_current = it != nullptr && !it->rounds.empty() && done->round.value_or(0) == it->now().number;
-    if (is_current && it->now().status == item_status::open) done->voters = heads_in(*it);
+    if (!is_current || it->now().status != item_status::open) return decided;
+    done->voters = heads_in(*it);
+    // In a survey, people come and go as they like. A table's projects are written by one of its members.
+    if (state_.plan().rules.self_paced || is_by_tables(it->plan)) return decided;
+    std::uint64_t lost = 0;
+    for (auto& [participant, who] : cut_off_)
+        if (state_.participants().contains(core::to_text(participant)) && !has_voted(who, *it)) ++lost;
+    if (lost == 0) return decided;
+    if (!done->voters) done->voters = state_.joined(it->now());
+    done->voters->cut_off = lost;
     return decided;
 }
 

@@ -176,9 +176,9 @@ void room::take_act(member_id id, member& who, const core::act_request& asked, s
     if (const auto* why = std::get_if<refusal>(&decided)) return members_.refuse(id, question->what(), *why);
     if (who.waiting > waiting_max) return members_.refuse(id, question->what(), {reason::too_busy, "", {}});
     if (secrets_.awaits_key(std::get<event>(decided), id, asked)) return;
-    declare_format_for(std::get<event>(decided), now_ms);
-    pending_.propose(
-        log::keyed(members_.with_heads(std::get<event>(std::move(decided)))), id, whole_minute(now_ms / 1000));
+    event done = members_.with_heads(std::get<event>(std::move(decided)));
+    declare_format_for(done, now_ms);
+    pending_.propose(log::keyed(std::move(done)), id, whole_minute(now_ms / 1000));
 }
 
 void room::declare_format_for(const event& what, std::int64_t now_ms) {
@@ -256,8 +256,9 @@ void room::close_ended(std::int64_t now_ms) {
         auto decided = core::decide_countdown(state_, *it);
         if (!std::holds_alternative<event>(decided)) continue;
         if (pending_.find(once_of(std::get<event>(decided))) != nullptr) continue;
-        pending_.propose(
-            log::keyed(members_.with_heads(std::get<event>(std::move(decided)))), {}, whole_minute(now_ms / 1000));
+        event done = members_.with_heads(std::get<event>(std::move(decided)));
+        declare_format_for(done, now_ms);
+        pending_.propose(log::keyed(std::move(done)), {}, whole_minute(now_ms / 1000));
     }
 }
 

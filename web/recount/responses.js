@@ -12,7 +12,7 @@ const TEXTS_MAX = 100;
 
 /** `cover` and `uncover`. @param {Item} item @param {any} entry @returns {string | null} why it is refused */
 export function hideResponse(item, { type, word, text }) {
-  const term = item.method === 'words' ? termOf(word ?? '', item.params.languages) : '';
+  const term = item.method === 'words' ? termOf(word ?? '', item.params.languages, item.params.merge_ta_marbuta) : '';
   if (term === '' || (type === 'cover' ? !text : !item.hidden.has(term))) return 'bad-act';
   item.hidden[type === 'cover' ? 'add' : 'delete'](term);
   return null;
@@ -37,7 +37,13 @@ export function arrangeResponses(item, { type, round: number = item.rounds.lengt
       : round.status === 'closed';
   if (!is_allowed) return 'bad-act';
   const written = (round.terms ??= new Set(Object.keys(countRound(item, round, undefined, { hidden: null }).scores))),
-    terms = [...new Set(/** @type {string[]} */ (options).map((text) => termOf(text, item.params.languages)))];
+    terms = [
+      ...new Set(
+        /** @type {string[]} */ (options).map((text) =>
+          termOf(text, item.params.languages, item.params.merge_ta_marbuta),
+        ),
+      ),
+    ];
   if (terms.length < (type === 'merge' ? 2 : 1) || terms.some((term) => !written.has(term) || item.hidden.has(term)))
     return 'bad-act';
   if (type === 'merge') round.merged = merge(round.merged, terms);

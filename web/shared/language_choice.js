@@ -7,11 +7,11 @@ import { LANGS, LANGUAGES } from './languages.js';
 /** A phone asks at every update. @type {Map<string, string>} */
 const maximised = new Map();
 
-/** The language with its likely script, so that "zh-CN" is "zh-Hans" and "zh-TW" is not. @param {string} tag */
+/** The language with its likely script, so that "zh-CN" is "zh-Hans" and "zh-TW" is not. Both forms of Norwegian are "no". @param {string} tag */
 function withScript(tag) {
   if (!maximised.has(tag))
     try {
-      const { language, script } = new Intl.Locale(tag).maximize();
+      const { language, script } = new Intl.Locale(tag.replace(/^n[bn]\b/, 'no')).maximize();
       maximised.set(tag, `${language}-${script}`);
     } catch {
       maximised.set(tag, tag);

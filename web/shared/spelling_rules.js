@@ -2,15 +2,20 @@
 // server/record/counting-rules.txt. Pure.
 
 /** @type {Record<string, string>} */
-const OPTIONAL_ACCENTS = { es: 'áéíóúü', fr: 'àâçèéêëîïôùû', it: 'àèéìòù', pt: 'àáâãçéêíóôõú' };
+const OPTIONAL_ACCENTS = { es: 'áéíóúü', fr: 'àâçèéêëîïôùû', it: 'àèéìòù', pt: 'àáâãçéêíóôõú', el: 'άέήίόύώΐΰ' };
 
 const SPACE_IN_PERSIAN = /(?<before>[\u0621-\u06d3]) (?=[\u0621-\u06d3])/gu;
 const SPACE_IN_CHINESE = /(?<before>[\u3041-\u30ff\u3400-\u9fff]) (?=[\u3041-\u30ff\u3400-\u9fff])/gu;
 
+const FINAL_HEH = /(?<before>[\u0621-\u06d3])\u0647(?![\u0621-\u06d3])/gu;
+
+/** Without its last mark. @param {string} letter */
+const withoutAccent = (letter) => letter.normalize('NFD').slice(0, -1).normalize('NFC');
+
 /** @typedef {{keeps_madda: boolean, beforeFolding: (text: string) => string, last: (text: string) => string}} SpellingRules */
 
-/** @param {readonly string[] | null} [languages] @returns {SpellingRules} */
-export function spellingRules(languages) {
+/** @param {readonly string[] | null} [languages] @param {boolean} [merge_ta_marbuta] @returns {SpellingRules} */
+export function spellingRules(languages, merge_ta_marbuta = false) {
   const codes = (languages ?? []).map((tag) => tag.split('-')[0]);
   /** @param {...string} wanted */
   const placeOf = (...wanted) => (codes.findIndex((code) => wanted.includes(code)) + 1 || Infinity) - 1;
@@ -35,8 +40,9 @@ export function spellingRules(languages) {
       if (has('hi')) text = text.replace(/(?<before>[\u0915-\u0917\u091c\u092b])\u093c+/gu, '$<before>');
       if (has('fa', 'ur')) text = text.replace(SPACE_IN_PERSIAN, '$<before>');
       if (has('zh', 'ja')) text = text.replace(SPACE_IN_CHINESE, '$<before>');
-      return text.replace(/[à-ü]/gu, (letter, /** @type {number} */ at) =>
-        accented.includes(letter) && (letter !== 'ü' || text[at - 1] === 'g') ? letter.normalize('NFD')[0] : letter,
+      if (merge_ta_marbuta) text = text.replace(FINAL_HEH, '$<before>\u0629');
+      return text.replace(/[à-üΐ-ώ]/gu, (letter, /** @type {number} */ at) =>
+        accented.includes(letter) && (letter !== 'ü' || text[at - 1] === 'g') ? withoutAccent(letter) : letter,
       );
     },
   };

@@ -14,16 +14,20 @@ struct optional_accents {
     std::u32string_view letters;
 };
 
-constexpr std::array<optional_accents, 4> accents_by_language{
-    {{"es", U"áéíóúü"}, {"fr", U"àâçèéêëîïôùû"}, {"it", U"àèéìòù"}, {"pt", U"àáâãçéêíóôõú"}}};
-constexpr std::u32string_view with_accents = U"àáâãçèéêëìíîïòóôõùúûü", without_accents = U"aaaaceeeeiiiioooouuuu";
+constexpr std::array<optional_accents, 5> accents_by_language{
+    {{"es", U"áéíóúü"}, {"fr", U"àâçèéêëîïôùû"}, {"it", U"àèéìòù"}, {"pt", U"àáâãçéêíóôõú"}, {"el", U"άέήίόύώΐΰ"}}};
+constexpr std::u32string_view with_accents = U"àáâãçèéêëìíîïòóôõùúûüάέήίόύώΐΰ",
+                              without_accents = U"aaaaceeeeiiiioooouuuuαεηιουωϊϋ";
+
+constexpr char32_t heh = 0x0647, ta_marbuta = 0x0629;
 
 bool is_arabic_letter(char32_t c) { return c >= 0x0621 && c <= 0x06D3; }
 bool is_han_or_kana(char32_t c) { return (c >= 0x3041 && c <= 0x30FF) || (c >= 0x3400 && c <= 0x9FFF); }
 
 }  // namespace
 
-spelling_rules::spelling_rules(const nlohmann::json& languages) {
+spelling_rules::spelling_rules(const nlohmann::json& languages, bool merges_ta_marbuta)
+    : merges_ta_marbuta_(merges_ta_marbuta) {
     if (!languages.is_array()) return;
     bool has_arabic = false, has_vietnamese = false;
     for (const nlohmann::json& tag : languages) {
@@ -44,7 +48,7 @@ spelling_rules::spelling_rules(const nlohmann::json& languages) {
 }
 
 char32_t spelling_rules::letter(char32_t c) const {
-    constexpr char32_t dotted_capital = 0x0130, dotless = 0x0131, heh = 0x0647;
+    constexpr char32_t dotted_capital = 0x0130, dotless = 0x0131;
     if (is_turkish_ && c == dotted_capital) return 'i';
     if (is_turkish_ && (c == 'I' || c == dotless)) return is_only_turkish_ ? dotless : U'i';
     if (is_persian_ && c >= 0x06C0 && c <= 0x06C2) return heh;
@@ -67,6 +71,10 @@ std::u32string spelling_rules::term(const std::u32string& tidied) const {
     for (std::size_t i = 0; i < tidied.size(); ++i) {
         const char32_t c = tidied[i], before = kept.empty() ? U' ' : kept.back();
         if (drops(before, c, tidied[i + 1])) continue;
+        if (merges_ta_marbuta_ && c == heh && is_arabic_letter(before) && !is_arabic_letter(tidied[i + 1])) {
+            kept += ta_marbuta;
+            continue;
+        }
         const bool is_optional = accented_.find(c) != std::u32string::npos && (c != U'ü' || before == 'g');
         kept += is_optional ? without_accents[with_accents.find(c)] : c;
     }

@@ -112,13 +112,14 @@ std::vector<std::string> read_category_ids(const params& from) {
 
 spelling_rules read_spelling_rules(const params& from) {
     const json* list = from.find("languages");
-    if (list == nullptr) return {};
+    const bool merges_ta_marbuta = from.yes_or_no("merge_ta_marbuta", false);
+    if (list == nullptr) return spelling_rules(json::array(), merges_ta_marbuta);
     const auto is_tag = [](const json& tag) {
         return tag.is_string() && canonical_tag(tag.get_ref<const std::string&>()) == tag.get_ref<const std::string&>();
     };
     if (!list->is_array() || list->size() > workshop_languages_max || !std::all_of(list->begin(), list->end(), is_tag))
         params::refuse("languages", R"(must be a list of at most 8 language tags, such as ["tr"] or ["pt-BR", "en"])");
-    return spelling_rules(*list);
+    return spelling_rules(*list, merges_ta_marbuta);
 }
 
 const std::string& most_frequent(const std::map<std::string, rational>& spellings) {

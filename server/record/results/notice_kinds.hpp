@@ -30,6 +30,7 @@ inline constexpr kind
     retranslated        {"retranslated",        "notice_retranslated",        staff,     beside},
     more_than_cards     {"more-than-cards",     "notice_more_than_cards",     staff,     beside},
     cards_changed       {"cards-changed",       "notice_cards_changed",       staff,     beside},
+    cut_off             {"cut-off",             "notice_cut_off",             staff,     beside},
     reopening_decided   {"reopening-decided",   "notice_reopening_decided",   staff,     beside},
     reopened            {"reopened",            "notice_reopened",            staff,     details},
     earlier_wording     {"earlier-wording",     "notice_earlier_wording",     staff,     details},

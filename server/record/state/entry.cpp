@@ -81,6 +81,7 @@ attendance read_attendance(const json& from) {
     if (!from.is_object()) throw unreadable{"'voters' is not an object"};
     attendance here;
     here.all = whole_of(from, "all", number_max);
+    if (from.contains("cut_off")) here.cut_off = whole_of(from, "cut_off", number_max);
     if (!from.contains("groups")) return here;
     const json& groups = from["groups"];
     if (!groups.is_object()) throw unreadable{"'groups' is not an object"};

@@ -16,6 +16,7 @@ using nlohmann::json;
 
 json to_json(const attendance& here) {
     json object{{"all", here.all}};
+    if (here.cut_off > 0) object["cut_off"] = here.cut_off;
     for (const auto& [group, voters] : here.by_group) object["groups"][group.empty() ? "none" : group] = voters;
     return object;
 }

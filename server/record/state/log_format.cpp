@@ -78,6 +78,8 @@ bool needs_version_7(const nlohmann::json& item) {
     const auto names_objective = [](const nlohmann::json& one) { return one.contains("objective"); };
     if (const auto options = item.find("options"); options != item.end())
         if (std::any_of(options->begin(), options->end(), names_objective)) return true;
+    if (const auto params = item.find("params"); params != item.end() && params->contains("merge_ta_marbuta"))
+        return true;
     const auto board = item.find("lines");
     return item.contains("role") || (board != item.end() && std::any_of(board->begin(), board->end(), has_prompt));
 }
@@ -144,6 +146,8 @@ std::uint32_t format_for_project(const nlohmann::json& set) {
 // The version that a command's members need, apart from the command itself.
 std::uint32_t format_for_content(const act& command) {
     switch (command.what) {
+        case deed::close:
+        case deed::annul: return command.voters && command.voters->cut_off > 0 ? 7 : 1;
         case deed::hands: return command.with_cards ? 7 : 1;
         case deed::amend:
             if (command.changes_meaning) return 7;

@@ -126,6 +126,7 @@ void workshop::take_close(item_state& it, const act& done, utc_seconds at) {
     for (const auto& [group, people] : here.by_group) in_groups += people;
     here.all = std::max({here.all, in_groups, std::uint64_t{round.by_voter().size() - round.excluded.size()}});
     if (it.plan.ballots == secrecy::secret) here.by_group.clear();
+    here.cut_off = done.voters ? done.voters->cut_off : 0;
     round.could_vote = std::move(here);
     update_eligible(it);
     if (round.is_sealed) prepare_opening(round);

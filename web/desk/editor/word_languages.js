@@ -1,6 +1,6 @@
 // Written responses are counted by the spelling of the workshop's languages, which each such vote names in a parameter. Pure.
 
-/** Arabic and English need no rules of their own. @param {readonly string[]} languages */
+/** Arabic and English need no entry in `languages`. @param {readonly string[]} languages */
 const needsRules = (languages) => languages.some((lang) => lang !== 'ar' && lang !== 'en');
 
 /**
@@ -8,6 +8,10 @@ const needsRules = (languages) => languages.some((lang) => lang !== 'ar' && lang
  * @param {Vote} vote as in an agenda file @param {readonly string[]} languages of the workshop @returns {Vote}
  */
 export function withWordLanguages(vote, languages) {
-  if (vote.method !== 'words' || !(needsRules(languages) || vote.params?.languages)) return vote;
-  return { ...vote, params: { ...vote.params, languages: [...languages] } };
+  if (vote.method !== 'words') return vote;
+  const rules = {
+    ...((needsRules(languages) || vote.params?.languages) && { languages: [...languages] }),
+    ...(languages.includes('ar') && { merge_ta_marbuta: true }),
+  };
+  return Object.keys(rules).length > 0 ? { ...vote, params: { ...vote.params, ...rules } } : vote;
 }

@@ -25,7 +25,7 @@ export function median(distribution: Map<number, Fraction>): Fraction | null;
 export function variance(distribution: Map<number, Fraction>): Fraction | null;
 
 /** The normalised form under which a written response is counted. */
-export function termOf(text: string, languages?: readonly string[]): string;
+export function termOf(text: string, languages?: readonly string[], merge_ta_marbuta?: boolean): string;
 
 export type Ballot = Record<string, unknown> & { n?: number; weight?: number | string; group?: string; voter?: string };
 

@@ -42,8 +42,8 @@ function foldedLetter(letter) {
 }
 const folded = (text) => Array.from(text, foldedLetter).join('');
 
-export function termOf(text, languages) {
-  const rules = spellingRules(languages);
+export function termOf(text, languages, merge_ta_marbuta) {
+  const rules = spellingRules(languages, merge_ta_marbuta);
   const letters = text.normalize('NFKC').replace(arabicMarks, '').replace(invisible, '');
   const unified = Array.from(letters, (letter) =>
     letter === '\u0622' && rules.keeps_madda ? letter : (alike.get(letter) ?? letter),
@@ -60,7 +60,7 @@ const spellingOf = (text) =>
     .trim();
 
 /** The terms of a ballot, each with its spelling and category. */
-export function termsOf(ballot, { max_words, categories, languages }, need) {
+export function termsOf(ballot, { max_words, categories, languages, merge_ta_marbuta }, need) {
   const list = ballot.words ?? [];
   need(Array.isArray(list) && ballot.words !== null && list.length <= 500);
   if (categories && list.length > 0) {
@@ -70,7 +70,7 @@ export function termsOf(ballot, { max_words, categories, languages }, need) {
   const terms = new Map();
   list.forEach((text, at) => {
     need(typeof text === 'string' && byteLength(text) <= 1000);
-    const term = termOf(text, languages);
+    const term = termOf(text, languages, merge_ta_marbuta);
     if (term === '') return;
     if (!terms.has(term)) terms.set(term, { spelling: spellingOf(text) || term, categories: new Set() });
     if (categories) terms.get(term).categories.add(ballot.categories[at]);
