@@ -5,6 +5,7 @@
 #include "server/record/counting/exact_cost.hpp"
 
 #include <sstream>
+#include <algorithm>
 
 namespace sawt::plain_form {
 
@@ -65,15 +66,18 @@ read_paper texts_in(const json& vote, const fields& entered) {
     return read;
 }
 
-// "35,000" or "٣٥٠٠٠" as "35000". A separator counts only between groups of three digits.
+// "35,000" or "٣٥٠٠٠" as "35000". A separator counts only between groups of three digits. This form cannot ask what
+// "12.500" means, so it refuses it.
 std::optional<std::string> typed_amount(std::string text) {
+    if (std::ranges::count(text, '.') == 1) return std::nullopt;
     for (const std::string_view separator : {",", ".", "'", "’", "،", "٬", "\u00a0", "\u202f"})
         for (auto at = text.find(separator); at != std::string::npos; at = text.find(separator))
             text.replace(at, separator.size(), " ");
     std::string digits;
+    int groups_read = 0;
     std::istringstream groups(exporting::without_directions(net::with_latin_digits(text)));
     for (std::string group; groups >> group; digits += group)
-        if (!digits.empty() && group.size() != 3) return std::nullopt;
+        if (groups_read++ > 0 && (group.size() != 3 || (groups_read == 2 && digits.size() > 3))) return std::nullopt;
     return exact_cost(digits) ? std::optional(digits) : std::nullopt;
 }
 

@@ -11,7 +11,8 @@ import {
 } from './catalogue.js';
 import { withIds } from './ids.js';
 import { linesIn } from '../paste/cells.js';
-import { isOpen, readAmount, wireCost } from '../paste/costs.js';
+import { isOpen, readAmount } from '../../shared/typed_amount.js';
+import { wireCost } from '../paste/costs.js';
 import { createReviser } from './revision.js';
 
 /** @typedef {import('./catalogue.js').Field} Field */

@@ -11,7 +11,8 @@ import { purposeIn } from '../editor/purpose.js';
 import { createReviser } from '../editor/revision.js';
 import { fittingRole } from '../editor/role.js';
 import { withWordLanguages } from '../editor/word_languages.js';
-import { isOpen, readAmount, wireCost } from '../paste/costs.js';
+import { isOpen, readAmount } from '../../shared/typed_amount.js';
+import { wireCost } from '../paste/costs.js';
 import { markOutdated, withoutDeleted } from '../translations/outdated.js';
 import { withoutReplacedPrompts } from './swot_prompts.js';
 import { tidy, withText } from './texts.js';
@@ -240,10 +241,14 @@ function voteFields(draft, wrong) {
   const { value, method, languages, cards } = draft,
     kind = kindOfDraft(draft),
     pick = pickIn(languages);
-  const options = hasOptions(kind) ? tidyRows(value.options) : undefined,
-    carries = (options && value.carries) || undefined;
-  // An agenda file may have a vote with one option.
-  const least = draft.opened?.options?.length === 1 ? 1 : 2;
+  const typed = hasOptions(kind) ? tidyRows(value.options) : undefined,
+    carries = (typed && value.carries) || undefined,
+    is_rating = method === 'score' || method === 'agreement',
+    // A rating without options rates its question.
+    rates_question = is_rating && typed?.length === 0 && !carries && tidy(value.title),
+    options = rates_question ? [{ id: value.options?.[0]?.id ?? 'o1', text: rates_question }] : typed;
+  // An agenda file may have any vote with one option.
+  const least = is_rating || draft.opened?.options?.length === 1 ? 1 : 2;
   if (options && options.length < least && !carries) wrong.push({ at: 'options', key: 'wrong_two_options' });
   if (options && options.length > OPTIONS_MAX) wrong.push({ at: 'options', key: 'wrong_too_many_options' });
   if (options && value.options?.some(lacksText)) wrong.push({ at: 'options', key: 'wrong_option_text' });

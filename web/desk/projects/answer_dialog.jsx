@@ -1,7 +1,8 @@
 // The dialog that corrects, translates or hides one answer. Its fields are filled once: later changes by others appear beside them.
 
 import { useRef, useState } from 'preact/hooks';
-import { isAmount, typedAmount } from '../../shared/amount.js';
+import { isAmount } from '../../shared/amount.js';
+import { typedAmount } from '../../shared/typed_amount.js';
 import { Button } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { Dialog } from '../components/dialog.jsx';
@@ -61,9 +62,10 @@ export function AnswerDialog({ place, name, title }) {
     setDay(dayIn(text));
     setAmount(amountIn(name, text));
   }
+  const read = (/** @type {string} */ typed) => typedAmount(i18n, typed, item.params?.money, t('project_amount_wrong'));
   /** @param {string} typed */
   function typeAmount(typed) {
-    setDraft({ ...draft, text: typedAmount(typed) });
+    setDraft({ ...draft, text: read(typed).amount });
     setAmount(typed);
   }
   /** It is empty while it is half typed. @param {string} typed */
@@ -71,7 +73,7 @@ export function AnswerDialog({ place, name, title }) {
 
   /** @param {import('./changes.js').Changes} wanted @returns {Promise<boolean>} whether all of it was saved */
   async function save(wanted = changes) {
-    if (amount.trim() !== '' && !typedAmount(amount)) throw new Error(t('project_amount_wrong'));
+    if (read(amount).problem) throw new Error(read(amount).problem);
     checkLengths(i18n, [wanted.text ?? '', ...Object.values(wanted.translations ?? {})]);
     if (Object.keys(wanted).length === 0) return true;
     const before = project(),
@@ -160,8 +162,8 @@ export function AnswerDialog({ place, name, title }) {
           inputmode="numeric"
           dir="ltr"
           label={t('project_amount')}
-          hint={item.params?.money}
           value={amount}
+          hint={read(amount).understood || item.params?.money}
           onChange={typeAmount}
         />
       )}

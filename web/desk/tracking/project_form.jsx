@@ -2,7 +2,7 @@
 // has updated the project meanwhile, the form shows their update and keeps what was typed; saving again goes ahead.
 
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { typedAmount } from '../../shared/amount.js';
+import { typedAmount } from '../../shared/typed_amount.js';
 import { Button } from '../components/button.jsx';
 import { useI18n } from '../components/context.js';
 import { Checkbox, TextField } from '../components/fields.jsx';
@@ -32,8 +32,8 @@ const lastWithNews = ({ timeline }) => timeline.filter(({ news }) => news !== un
 /** @param {Project} project @returns {Draft} */
 export const draftFor = ({ base }) => ({ mode: 'progress', base, news: '', translations: {} });
 
-/** Throws if something cannot be saved. @param {I18n} i18n @param {Project} project @param {Draft} draft @returns {Changes} */
-function changesOf(i18n, project, { mode, status, spent, by, news, translations }) {
+/** Throws if something cannot be saved. @param {I18n} i18n @param {FieldProps['row']} row @param {Draft} draft @returns {Changes} */
+function changesOf(i18n, { project, workshop }, { mode, status, spent, by, news, translations }) {
   if (mode === 'news') {
     const typed = Object.entries(translations).map(([lang, text]) => [lang, oneLine(text)]);
     checkLengths(
@@ -43,13 +43,14 @@ function changesOf(i18n, project, { mode, status, spent, by, news, translations 
     return typed.length > 0 ? { news: Object.fromEntries(typed) } : {};
   }
   checkLengths(i18n, [oneLine(news)]);
-  if (spent?.trim() && !typedAmount(spent)) throw new Error(i18n.t('projects_spent_wrong'));
+  const { amount, problem } = readSpent(i18n, spent ?? '', workshop);
+  if (problem) throw new Error(problem);
   // A deadline that comes with a status is moved. Alone, it would correct the adopted plan.
   const is_moved = !!by && by !== project.by,
     current = project.timeline.length === 0 || is_moved ? project.status : undefined;
   return {
     ...((status ?? current) && { status: status ?? current }),
-    ...(spent !== undefined && { spent: typedAmount(spent) || null }),
+    ...(spent !== undefined && { spent: amount || null }),
     ...(is_moved && { by }),
     ...(oneLine(news) && { news: oneLine(news) }),
   };
@@ -90,7 +91,7 @@ export function ProjectForm({ row, draft, update, onChange, onClose }) {
   /** @param {Event} event */
   function submit(event) {
     event.preventDefault();
-    void save(() => changesOf(i18n, project, draft));
+    void save(() => changesOf(i18n, row, draft));
   }
   /** @param {KeyboardEvent} event */
   function submitOnEnter(event) {
@@ -129,11 +130,15 @@ export function ProjectForm({ row, draft, update, onChange, onClose }) {
   );
 }
 
+/** @param {I18n} i18n @param {string} typed @param {{money?: string}} workshop */
+const readSpent = (i18n, typed, { money }) => typedAmount(i18n, typed, money, i18n.t('projects_spent_wrong'));
+
 /** @param {FieldProps} props */
 function ProgressFields({ row: { project, workshop }, draft, onChange }) {
   const i18n = useI18n(),
     { t } = i18n,
-    isStartedBy = (/** @type {string} */ spent) => project.status === 'not-started' && Number(typedAmount(spent)) > 0;
+    isStartedBy = (/** @type {string} */ spent) =>
+      project.status === 'not-started' && Number(readSpent(i18n, spent, workshop).amount) > 0;
   return (
     <>
       <div class="row check-row" role="radiogroup" aria-label={t('track_state')}>
@@ -155,7 +160,7 @@ function ProgressFields({ row: { project, workshop }, draft, onChange }) {
           inputmode="numeric"
           dir="ltr"
           label={workshop.money ? t('projects_spent_in', { money: workshop.money }) : t('projects_spent_total')}
-          hint={t('projects_spent_hint')}
+          hint={readSpent(i18n, draft.spent ?? '', workshop).understood || t('projects_spent_hint')}
           value={draft.spent ?? String(project.spent ?? '')}
           onChange={(spent) => onChange({ ...(isStartedBy(spent) && { status: 'in-progress' }), ...draft, spent })}
         />

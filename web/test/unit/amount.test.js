@@ -1,29 +1,48 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { typedAmount } from '../../shared/amount.js';
 import { costText } from '../../shared/answers.js';
 import { costOf } from '../../shared/projects.js';
+import { LANGUAGES } from '../../shared/languages.js';
+import { readingsOf, typedAmount } from '../../shared/typed_amount.js';
 
-test('an amount may be typed in either kind of digits, with any usual separator of thousands', () => {
+/** @returns {string} the amount, or the key of what the field says */
+function read(typed, lang = 'en', money = undefined) {
+  const i18n = { number: (n) => n.toLocaleString(lang), t: (key) => key },
+    { amount, problem } = typedAmount(i18n, typed, money, 'refused');
+  return amount || problem;
+}
+
+test('an amount may be typed in any digits, with separators, a currency or a word', () => {
   for (const typed of [
-    '35000',
-    ' 35,000 ',
-    '35.000',
-    '35 000',
-    '35\u202f000',
-    '٣٥٠٠٠',
-    '٣٥٬٠٠٠',
-    '٣٥،٠٠٠',
-    '\u200f۳۵۰۰۰',
+    ...['35000', ' 35,000 ', '35 000', '35\u202f000', '٣٥٠٠٠', '٣٥٬٠٠٠', '٣٥،٠٠٠', '\u200f۳۵۰۰۰'],
+    ...['35k', '35.000,00', '35,000.00', '35000 €', '٣٥ ألف شيكل'],
   ])
-    assert.equal(typedAmount(typed), '35000', typed);
-  assert.equal(typedAmount('0'), '0');
+    assert.equal(read(typed), '35000', typed);
+  assert.deepEqual([read('0'), read('15,00,000', 'hi'), read('35.000', 'de'), read('')], ['0', '1500000', '35000', '']);
 });
 
-test('a fraction, a word or a negative number is no amount', () => {
-  for (const typed of ['', '35.5', '35,000.50', '٣٥٫٥٠٠', '0.500', '35k', '-5', '1'.repeat(13)])
-    assert.equal(typedAmount(typed), '', typed);
+test('a fraction or a negative number is no whole amount', () => {
+  for (const typed of ['35.5', '35,000.50', '٣٥٫٥٠٠', '0.500', 'much', '-5', '1'.repeat(13)])
+    assert.equal(read(typed), 'refused', typed);
+});
+
+test('a number with two readings is asked about', () => {
+  for (const given of [['1500.000'], ['12.500'], ['12,500', 'fr'], ['12.500', 'de', 'JOD'], ['12,500', 'en', 'TND']])
+    assert.match(read(...given), /^amount_which/, String(given));
+});
+
+test('what CLDR writes in each language is read back as the same value, or asked about', () => {
+  for (const lang of [...Object.keys(LANGUAGES), 'ar-EG', 'ar-TN', 'de-CH', 'pt-PT'])
+    for (let seed = 0; seed < 300; seed++) {
+      const decimals = [0, 2, 3][seed % 3],
+        value = (((seed + 1) * 2654435761) % 10 ** (1 + (seed % 11))) / 10 ** decimals,
+        format = (n, digits) =>
+          n.toLocaleString(lang, { minimumFractionDigits: digits, maximumFractionDigits: digits }),
+        text = format(value, decimals),
+        readings = readingsOf(text, format(10_000, 0).replace(/\p{Nd}/gu, ''));
+      assert.ok(readings.map(Number).includes(value), `${lang}: ${text} was read as ${readings}`);
+    }
 });
 
 test('a cost is told as an amount or with both ends of its range', () => {

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { isOpen, readAmount, splitCosts } from '../../desk/paste/costs.js';
+import { splitCosts } from '../../desk/paste/costs.js';
+import { isOpen, readAmount } from '../../shared/typed_amount.js';
 import { ALL } from './pasted_lines.js';
 
 /** Amounts as people write them, and what the server gets. */
@@ -128,7 +129,6 @@ about 500 = null
 1,2000 = null
 1.2.3 = null
 1,2,3 = null
-1234,567 = null
 12,000.000,00 = null
 Yata 500 = null
 500 يطا = null
@@ -144,7 +144,7 @@ for (const row of AMOUNTS.slice(1).split('\n'))
   });
 
 test('an amount with one sign before three digits is asked about, unless it is a comma alone', () => {
-  for (const text of ['1.234', '250.000', '1.250M', '1,250M', '١.٢٣٤', '1.234 €']) {
+  for (const text of ['1.234', '250.000', '1.250M', '1,250M', '١.٢٣٤', '1.234 €', '1234,567', '1500.000']) {
     assert.equal(readAmount(text), null, text);
     assert.equal(isOpen(text), true, text);
   }
