@@ -14,9 +14,10 @@ import { pageWords } from './words.mjs';
 const ENTRIES = {
   'pdf-worker': 'deck/pdf_worker.js',
   pdf: 'deck/pdf.js',
+  'document-worker': 'files/document_worker.js',
+  reader: 'files/file_reader.js',
   roster: 'roster/roster.jsx',
   spreadsheets: 'files/spreadsheets.js',
-  word: 'files/word.js',
   html: 'files/html.js',
   cards: 'cards/cards.jsx',
   phone: '../phone/preview.js',
@@ -39,7 +40,7 @@ const PDF_DATA_LICENCES = [
   'standard_fonts/LICENSE_FOXIT',
 ];
 
-/** A worker has its own content security policy. This one parses untrusted files, and runs the decoders above. */
+/** A worker has its own content security policy. These parse untrusted files, and one runs the decoders above. */
 const WORKER_SCRIPTS = "'self' 'wasm-unsafe-eval'";
 
 /** @typedef {{name: string, type: string, plain: Buffer, scriptHash: string}} BundleFile */

@@ -1,16 +1,6 @@
-// Reads and writes spreadsheets. Entry of an on-demand bundle (web/build/desk.mjs).
+// Writes spreadsheets. Entry of an on-demand bundle (web/build/desk.mjs).
 
 import writeXlsx from 'write-excel-file/universal';
-
-import { FILE_BYTES_MAX, readTableFile } from '../roster/table_file.js';
-
-export { decodeAnyText as readAnyText } from '../roster/table_file.js';
-
-/** Cells keep their line breaks. @param {File} file @returns {ReturnType<typeof readTableFile>} */
-export const readSpreadsheet = async (file) =>
-  file.size > FILE_BYTES_MAX
-    ? { problem: 'too_big' }
-    : readTableFile(new Uint8Array(await file.arrayBuffer()), { keeps_lines: true });
 
 /** @typedef {{text: string, is_rtl?: boolean, colour?: string} | {number: number} | {date: string}} Cell a date is "2027-03-15" or "2027-03" */
 

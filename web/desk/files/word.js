@@ -1,4 +1,4 @@
-// Reads a Word file as an outline. Entry of an on-demand bundle (web/build/desk.mjs).
+// Reads a Word file as an outline.
 
 import { strFromU8, strToU8 } from 'fflate';
 import mammoth from 'mammoth';
@@ -8,6 +8,16 @@ import { listMark, outlineText, paragraphLines, tableLines } from './outline.js'
 import { scanXml } from './xml.js';
 
 /** @typedef {{type: string, children?: Element[]} & Record<string, any>} Element of mammoth's model */
+
+/** Mammoth needs about a kilobyte of memory for each tag. This is some 200 pages. */
+const TAGS_MAX = 400_000;
+
+/** @param {Record<string, Uint8Array>} parts */
+function tagsIn(parts) {
+  let count = 0;
+  for (const xml of Object.values(parts)) for (const byte of xml) count += Number(byte === 0x3c);
+  return count;
+}
 
 /** Mammoth does not say which list a paragraph belongs to, so that is passed through its text. */
 const LIST_TAG = /\ue000(\d+)\/(\d)\ue001/u;
@@ -91,6 +101,7 @@ export async function outlineOfWord(bytes) {
     if (!parts) return { problem: 'too_big' };
     const main = Object.keys(parts).find((name) => /^word\/document\d*\.xml$/u.test(name));
     if (!main) return { problem: 'not_xlsx' };
+    if (tagsIn(parts) > TAGS_MAX) return { problem: 'too_long' };
     parts[main] = strToU8(withListTags(strFromU8(parts[main])));
     /** @type {string[]} */
     let lines = [];

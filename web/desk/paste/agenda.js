@@ -123,13 +123,20 @@ function gradesIn(text) {
   return grades.length > 2 && isNegative(grades[0]) !== isNegative(grades[grades.length - 1]) ? grades : undefined;
 }
 
+/** A sentence, or the line that introduces a list of them. @param {Section | undefined} section */
+function isProse(section) {
+  if (!section || section.head.style || section.has_blank || isQuestion(section.head.text)) return false;
+  const { head, lines } = section;
+  return head.text.split(' ').length > 3 && (lines.length > 0 ? lines : [head]).every(({ text }) => text.endsWith('.'));
+}
+
 /** @param {string[]} texts */
 const areSentences = (texts) =>
   2 * texts.filter((text) => text.length > 70 || (text.length > 25 && /[.!]$/u.test(text))).length > texts.length;
 
 /**
  * @param {Section} section @param {string[]} options
- * @param {{has_round_boxes: boolean, is_among_questions: boolean, scale?: string[]}} context `scale` was explained earlier
+ * @param {{has_round_boxes: boolean, is_among_questions: boolean, introduces_text: boolean, scale?: string[]}} context `scale` was explained earlier
  * @returns {Pick<PastedItem, 'kind' | 'scale' | 'max'> & {options?: string[]}}
  */
 function kindOf({ head, lines, notes, hints, has_blank, is_row, scale, kind }, options, context) {
@@ -142,7 +149,12 @@ function kindOf({ head, lines, notes, hints, has_blank, is_row, scale, kind }, o
   if (head.time) return { kind: 'slide' };
   if (options.length < 2) {
     if (range && !head.is_heading) return { kind: 'plurality', options: range };
-    const is_field = head.text.endsWith(':') && head.text.length < 60 && !head.is_heading && options.length === 0;
+    const is_field =
+      head.text.endsWith(':') &&
+      head.text.length < 60 &&
+      !head.is_heading &&
+      options.length === 0 &&
+      (!context.introduces_text || mentionsWriting(told) || mentionsPersonal(told));
     return {
       kind:
         isQuestion(head.text) ||
@@ -173,6 +185,7 @@ function kindOf({ head, lines, notes, hints, has_blank, is_row, scale, kind }, o
     head.text.length > 150 ||
     (!head.style && !is_question && lines.some(({ text }) => /:\s/u.test(text))) ||
     areSentences(options) ||
+    (!head.style && options.every((text) => /\s.+\s.+\.$/u.test(text))) ||
     lines.some(({ time }) => time);
   const is_choice =
     isQuestion(head.text) ||
@@ -237,11 +250,16 @@ export function readAgenda(pasted) {
   /** @type {string[] | undefined} */
   let scale;
   const items = sections.flatMap(
-    /** @returns {(PastedItem & {section: Section}) | []} */ (section) => {
+    /** @returns {(PastedItem & {section: Section}) | []} */ (section, at) => {
       const { head, notes, hints, list } = section,
         texts = optionsOf(section),
         is_among_questions = (margins.get(list) ?? 0) > 0 && !head.is_heading;
-      const found = kindOf(section, texts, { has_round_boxes, is_among_questions, scale });
+      const found = kindOf(section, texts, {
+        has_round_boxes,
+        is_among_questions,
+        scale,
+        introduces_text: isProse(sections[at + 1]),
+      });
       skipped.push(...hints);
       if (found.kind === 'slide' || found.kind === 'words') {
         const title = headingOf(head.text) || head.text || texts.shift(),

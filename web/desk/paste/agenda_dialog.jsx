@@ -1,18 +1,21 @@
 // Adds a whole pasted or opened document, after showing what was understood.
 
-import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { randomId } from '../../shared/random_id.js';
+import { Button } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { ConfirmDialog, showDialog } from '../components/dialog.jsx';
 import { TextField } from '../components/fields.jsx';
 import { FileButton } from '../components/file_button.jsx';
 import { ITEMS_MAX } from '../deck/decks.js';
-import { textOfClipboard, textOfDocument } from '../files/document_file.js';
+import { contentOfDocument, textOfClipboard } from '../files/document_file.js';
 import { applyOrThrow } from '../state/ask.js';
 import { withWordLanguages } from '../editor/word_languages.js';
 import { readAgenda } from './agenda.js';
 import { AgendaPreview } from './agenda_preview.jsx';
 import { corrected, definitionOfPasted, problemOf, wantedItems } from './pasted_items.js';
+import { SheetQuestion } from './sheet_question.jsx';
+import { readSheets } from './sheets.js';
 
 /** @typedef {import('./pasted_items.js').Corrections} Corrections */
 
@@ -35,6 +38,9 @@ function PasteAgenda({ after }) {
     { t, i18n, state } = desk;
   const [text, setText] = useState(unfinished.get(desk)?.text ?? '');
   const [file, setFile] = useState({ is_loading: false, problem: '' });
+  const [unclear, setUnclear] = useState(/** @type {import('./sheets.js').PlainSheet[]} */ ([]));
+  const reading = useRef(new AbortController());
+  useEffect(() => () => reading.current.abort(), []);
   const [corrections, setCorrections] = useState(
     unfinished.get(desk)?.corrections ?? { starts: {}, kinds: {}, reversed: {} },
   );
@@ -63,17 +69,33 @@ function PasteAgenda({ after }) {
     setText(field.value);
   }
 
-  /** Its text follows what is already there. @param {File} chosen */
+  /** It follows what is already there. @param {string} more */
+  function append(more) {
+    if (more !== '' && !refusalOf(more))
+      setText((old) => (old.trim() === '' || old === more ? more : `${old.trimEnd()}\n\n${more}`));
+    setFile({ is_loading: false, problem: refusalOf(more) });
+  }
+
+  /** @param {File} chosen */
   async function open(chosen) {
+    const { signal } = (reading.current = new AbortController());
     setFile({ is_loading: true, problem: '' });
     try {
-      const more = await textOfDocument(i18n, chosen);
-      if (!refusalOf(more))
-        setText((old) => (old.trim() === '' || old === more ? more : `${old.trimEnd()}\n\n${more}`));
-      setFile({ is_loading: false, problem: refusalOf(more) });
+      const found = await contentOfDocument(i18n, chosen, signal),
+        content =
+          'sheets' in found ? readSheets(found.sheets, desk.editor.languages().all[0]) : { ...found, unclear: [] };
+      setUnclear(content.unclear);
+      append(content.text);
+      if (content.text === '' && content.unclear.length === 0) throw new Error(t('unreadable_empty'));
     } catch (error) {
-      setFile({ is_loading: false, problem: /** @type {Error} */ (error).message });
+      setFile({ is_loading: false, problem: signal.aborted ? '' : /** @type {Error} */ (error).message });
     }
+  }
+
+  /** @param {string} more */
+  function answer(more) {
+    append(more);
+    setUnclear(unclear.slice(1));
   }
 
   async function add() {
@@ -97,20 +119,24 @@ function PasteAgenda({ after }) {
       title={t('add_pasted')}
       wide
       label={t('paste_add', { n: missing.length })}
-      off={missing.length === 0 || is_full || wanted.some(problemOf)}
+      off={unclear.length > 0 || missing.length === 0 || is_full || wanted.some(problemOf)}
       run={add}
       footer={
-        <FileButton
-          act="open-agenda-file"
-          name="agenda-file"
-          label={t('paste_open')}
-          accept=".docx,.xlsx,.csv,.txt,.md,.html,.htm"
-          busy={file.is_loading}
-          onFile={open}
-        />
+        <>
+          <FileButton
+            act="open-agenda-file"
+            name="agenda-file"
+            label={t('paste_open')}
+            accept=".docx,.xlsx,.csv,.txt,.md,.html,.htm"
+            busy={file.is_loading}
+            onFile={open}
+          />
+          {file.is_loading && <Button act="stop-reading" label={t('paste_stop')} run={() => reading.current.abort()} />}
+        </>
       }
     >
-      <div class="paste-agenda">
+      {unclear.length > 0 && <SheetQuestion key={unclear[0]} sheet={unclear[0]} onAnswer={answer} />}
+      <div class="paste-agenda" hidden={unclear.length > 0}>
         <TextField
           label={t('paste_field')}
           name="agenda"

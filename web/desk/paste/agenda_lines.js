@@ -3,6 +3,7 @@
 
 import {
   isQuestion,
+  legendIn,
   mentionsChoice,
   mentionsOther,
   mentionsRanking,
@@ -68,7 +69,15 @@ function listsOf(lines) {
     });
     // With numbers on both levels, a question goes on with the outer list.
     const next = lines[at + 1],
-      is_outer = isQuestion(line.text) || next?.number === 1 || (line.gap > 0 && next?.gap === 0 && !next.number),
+      // Unless the inner list's last line has options of the same kind as this one.
+      is_like_inner =
+        !!next?.style &&
+        next.style !== 'number' &&
+        fitting.length > 1 &&
+        lines[fitting[fitting.length - 1].members.slice(-1)[0] + 1].style === next.style,
+      is_outer =
+        !is_like_inner &&
+        (isQuestion(line.text) || next?.number === 1 || (line.gap > 0 && next?.gap === 0 && !next.number)),
       list = fitting[is_outer && fitting.length > 1 ? fitting.length - 2 : fitting.length - 1] ?? {
         members: [],
         is_items: false,
@@ -104,7 +113,11 @@ function judgeLists(lines, lists, has_table) {
       // A line in lower case only continues the one above.
       return index < members.length - 1 && !/^\p{Ll}/u.test(next.text);
     }
-    const count = (/** @type {(line: Line) => boolean} */ fits) => members.filter(fits).length,
+    // "Yes, where to? ____" is an option that asks for a detail.
+    const asksForDetail = (/** @type {Line} */ line) =>
+      !!above && isQuestion(above.text) && line.has_blank && /^\S+(?:\s\S+)?\s?[,،(–-]/u.test(line.text);
+    const count = (/** @type {(line: Line) => boolean} */ fits) =>
+        members.filter((line) => fits(line) && !asksForDetail(line)).length,
       is_answer = !!above && !lists[first - 1] && isQuestion(above.text) && !above.is_heading;
     const mostly_ask = 2 * count((line) => isQuestion(line.text)) >= members.length + Number(is_answer),
       mostly_fields =
@@ -147,7 +160,7 @@ export function sectionsOfLines(lines, has_table) {
     if (list) return list.is_items ? 'item' : 'option';
     if (isOptionRow(line)) return 'option';
     if (line.options.length > 0) return 'item';
-    if (line.is_remark) return 'note';
+    if (line.is_remark || (!last && legendIn(line.text))) return 'note';
     if (last && !isApart(at) && isOther(line)) return 'option';
     const previous = last ?? head;
     if (/^\p{Ll}/u.test(line.text) && line.gap === 0 && previous.text.length > 45 && !/[.?؟:!)]$/u.test(previous.text))

@@ -67,18 +67,27 @@ export function limitIn(text) {
   return count === undefined ? undefined : (COUNTS.get(count) ?? (Number(count) || 2));
 }
 
-/** Whether it is one of these words, alone or with a number or letter, and perhaps a remark: "Option 2 (optional)". @param {string[]} all @param {string} text */
+/** Whether it is one of these words, alone or with a number or letter, and perhaps a remark: "Option 2 (optional)" or "Answer 1 - up to 60 letters". @param {string[]} all @param {string} text */
 function isLabel(all, text) {
-  const [, word, count] = /^(\p{L}+) ?(.*)$/u.exec(sameForm(text.replace(/#|\(.*\)$/gu, '').trim())) ?? [];
+  const [, word, count] =
+    /^(\p{L}+) ?(.*)$/u.exec(sameForm(text.replace(/#|\(.*\)$|\s[-–]\s[^?؟]*$/gu, '').trim())) ?? [];
   return all.includes(word) && (/^(?:\d{0,3}|\p{L})$/u.test(count) || ORDINALS.includes(count));
 }
 
 export const isQuestionLabel = isLabel.bind(null, QUESTION_WORDS);
 export const isOptionLabel = isLabel.bind(null, OPTION_WORDS);
 
+/** The ends of a scale, from a line such as "1 = not at all; 5 = very useful". @param {string} text @returns {{from: string, low: string, to: string, high: string} | undefined} */
+export const legendIn = (text) =>
+  /** @type {any} */ (
+    /^\(?(?<from>\p{Nd}{1,2})\s*=\s*(?<low>[^=\p{Nd}]+?)[\s;؛,،]+(?:\p{Nd}{1,2}\s*=[^=\p{Nd}]+)*?(?<to>\p{Nd}{1,2})\s*=\s*(?<high>[^=\p{Nd}]+?)[.)]*$/u.exec(
+      text,
+    )?.groups
+  );
+
 /** A remark in brackets, or an instruction, may follow the question mark. @param {string} text */
 export const isQuestion = (text) =>
-  /[?؟]["”»*\s]*(?:$|[([:.]|\s\p{L}[^?؟]{0,80}$)|^¿/u.test(text) && !/\p{L}\?\p{L}/u.test(text);
+  /[?؟]["”»*\s]*(?:$|[([:.]|\s[-–…]\s?\p{L}|\s\p{L}[^?؟]{0,80}$)|^¿/u.test(text) && !/\p{L}\?\p{L}/u.test(text);
 
 const CLOCK = String.raw`\p{Nd}{1,2}(?:\s?[:h]\s?\p{Nd}{2}|[.٫]\p{Nd}{2}|\s?h(?!\p{L})|(?=\s?[ap]\.?m))(?:\s?(?:[ap]\.?\s?m\.?|hr?s?\.?|ص|م|صباح[ًا]*|مساء[ًا]*|ظهر[ًا]*)(?!\p{L}))?`;
 /** "9:00", "9.30–10.15", "de 9h à 10h", "8am" */

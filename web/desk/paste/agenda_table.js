@@ -3,6 +3,7 @@
 import { isFilled, isHeader, isMark } from './agenda_blocks.js';
 import { readLine, splitOptions } from './agenda_line.js';
 import { BOX, TIME, isOptionLabel, isQuestion, isQuestionLabel, markOf, mentionsSession } from './agenda_marks.js';
+import { XLSFORM_KINDS } from './xlsform.js';
 
 /** @typedef {import('./agenda.js').Section} Section */
 /** @typedef {{sections: Section[], skipped: string[]}} Read */
@@ -138,7 +139,9 @@ function questionColumn(rows) {
 /** @param {string[]} row @returns {string[]} */
 function withoutMark(row) {
   const at = row.findIndex(isFilled);
-  return isMark(row[at]) && row.slice(at + 1).some(isFilled)
+  // A row of numbers is a scale, and its first is no row number.
+  const after = row.slice(at + 1).filter(isFilled);
+  return isMark(row[at]) && after.length > 0 && !isMark(after[0])
     ? row.map((cell, index) => (index === at ? '' : cell))
     : row;
 }
@@ -153,6 +156,21 @@ function byColumns(rows, titles) {
   return { sections, skipped: rows.slice(0, top).map(rowText) };
 }
 
+/** The rows of an XLSForm's table: a question, its type, what cannot be used of it, and its options. @param {string[][]} rows @returns {Read} */
+function readTypedQuestions(rows) {
+  const known = rows.filter(([, type]) => XLSFORM_KINDS.has(type));
+  return {
+    sections: known.map(([title, type, , ...options]) => ({
+      ...sectionOf('', options.filter(isFilled), { kind: XLSFORM_KINDS.get(type) }),
+      head: cellLine(oneLine(title)),
+    })),
+    skipped: [
+      ...rows.filter(([, type]) => !XLSFORM_KINDS.has(type)).map(rowText),
+      ...known.map((row) => oneLine(row[2] ?? '')),
+    ],
+  };
+}
+
 /** A row for each question, a row for each option, or a column for each question. @param {string[][]} all @returns {Read | null} */
 function readQuestions(all) {
   const header_at = all.findIndex(isHeader),
@@ -160,6 +178,7 @@ function readQuestions(all) {
   const rows = all.slice(header_at + 1).map((row) => (header ? row : withoutMark(row))),
     wide = rows.filter((row) => row.filter((cell) => !isTickable(cell)).length > 1);
   if (!header && wide.length === 0) return null;
+  if (header?.[1] === 'type' && header[2] === 'left out') return readTypedQuestions(rows);
   const skipped = all.slice(0, header_at + 1).map(rowText),
     first = header ? header.findIndex(isQuestionLabel) : questionColumn(wide);
   if (!header && wide[0].filter(isFilled).every(isQuestion)) return byColumns(rows, wide[0]);
@@ -218,6 +237,19 @@ function readAnswers(rows) {
     sections: [sectionOf('', options, { takes_title: true, kind })],
     skipped: has_heading ? [rowText(rows[0])] : [],
   };
+}
+
+/** Whether its headings or its structure say what a table is. @param {string[][]} rows */
+export function isKnownTable(rows) {
+  if (rows.length === 0) return false;
+  const numbersIn = (/** @type {string[]} */ row) =>
+      row
+        .slice(1)
+        .filter((cell) => /^\p{Nd}+$/u.test(cell))
+        .join(),
+    // In a grid to fill in, all rows have the same numbers. In a table of responses, they differ.
+    is_blank = new Set(rows.map(numbersIn).filter(Boolean)).size <= 1;
+  return rows.some(isHeader) || readTimetable(rows) !== null || (is_blank && readGrid(rows) !== null);
 }
 
 /**

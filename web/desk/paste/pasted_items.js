@@ -2,7 +2,7 @@
 
 import { westernDigits } from '../../shared/numbers.js';
 import { OPTIONS_MAX } from '../editor/draft.js';
-import { isQuestion } from './agenda_marks.js';
+import { isQuestion, legendIn } from './agenda_marks.js';
 
 /** @typedef {import('./agenda.js').PastedItem} PastedItem */
 /** @typedef {import('./agenda.js').PastedKind | 'each' | 'skip'} Treatment `each`: a question for every statement of a rating */
@@ -72,11 +72,13 @@ export function corrected(items, { starts, kinds, reversed }) {
   });
 }
 
-/** Consecutive numbers make a numeric scale, and anything else grades. @param {string[]} scale worst first */
-function ratingOf(scale) {
-  const numbers = scale.map((grade) => Number(westernDigits(grade)));
+/** Consecutive numbers make a numeric scale, and anything else grades. @param {string[]} scale worst first @param {string[]} notes one may name its ends */
+function ratingOf(scale, notes) {
+  const numbers = scale.map((grade) => Number(westernDigits(grade))),
+    legend = notes.map(legendIn).find((one) => one?.from === scale[0] && one.to === scale[scale.length - 1]),
+    ends = legend && { low: legend.low, high: legend.high };
   return numbers.every((number, at) => Number.isInteger(number) && number === numbers[0] + at)
-    ? { method: 'score', params: { min: numbers[0], max: numbers[numbers.length - 1] } }
+    ? { method: 'score', params: { min: numbers[0], max: numbers[numbers.length - 1], ...ends } }
     : { method: 'majority_judgment', params: { grades: scale, missing: 'normalise' } };
 }
 
@@ -95,16 +97,17 @@ export function definitionOfPasted({ title, kind, options, notes = [], scale = F
     ...note,
     method: kind,
     role: 'poll',
-    ...(!is_survey && { results: 'live', batch: 1 }),
+    // A written question may ask for a personal detail that was not recognised as one.
+    ...(!is_survey && kind !== 'words' && { results: 'live', batch: 1 }),
   };
-  if (kind === 'words') return { ...vote, as: 'cards', params: { max_words: 3 } };
+  if (kind === 'words') return { ...vote, results: 'hidden', as: 'cards', params: { max_words: 3 } };
   const rows = options.map((text, at) => ({ id: String(at + 1), text }));
   return {
     ...vote,
     decides: false,
     options: rows,
     ...(kind === 'approval' && max && max < rows.length && { params: { max } }),
-    ...(kind === 'rating' && ratingOf(scale)),
+    ...(kind === 'rating' && ratingOf(scale, notes)),
   };
 }
 

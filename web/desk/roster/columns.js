@@ -71,15 +71,14 @@ export function columnsOf(cells, below = []) {
   const known = [...given, ...family, ...[...found.values()].flat()],
     mentionsFamily = (/** @type {string} */ form) => form.split(' ').some((word) => HEADINGS.get('family')?.has(word)),
     [name = NaN] = found.get('name') ?? [],
-    // Whatever its heading, a column of words beside single names may hold the rest of them.
-    has_neighbour =
-      holdsNames(below, name, 1) && [name - 1, name + 1].some((at) => !known.includes(at) && holdsNames(below, at, 3)),
+    // Whatever its heading, a column of words beside the names may hold the rest of them.
+    has_neighbour = [name - 1, name + 1].some((at) => !known.includes(at) && holdsNames(below, at, 3)),
     is_family_unclear =
       family.length === 0 &&
       found.get('name')?.length === 1 &&
       found.get('family')?.length === 0 &&
       (has_neighbour ||
-        (holdsNames(below, name, 2) && where(FAMILY_OR_TITLE).length > 0) ||
+        where(FAMILY_OR_TITLE).length > 0 ||
         forms.some(([form], at) => !known.includes(at) && mentionsFamily(form)));
   if (found.get('family')?.length === 0 && !is_family_unclear) for (const field of FURTHER_NAMES) found.delete(field);
   /** @type {Omit<Header, 'row'>} */

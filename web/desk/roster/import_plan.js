@@ -47,7 +47,8 @@ export function planImport({ t }, table, choices, known) {
   const unclear = choices.ambiguous.find((field) => fields.includes(field));
   const blocked = chosen.find(blockingFlag);
   let question = '';
-  if (unclear) question = t('roster_ask_column', { field: t(`cards_field_${unclear}`) });
+  if (unclear === 'family') question = t('roster_ask_family');
+  else if (unclear) question = t('roster_ask_column', { field: t(`cards_field_${unclear}`) });
   else if (!has_names) question = t('roster_ask_names');
   else if (blocked)
     question = t('roster_ask_row', { row: blocked.row, problem: t(`roster_flag_${blockingFlag(blocked)}`) });

@@ -1,14 +1,16 @@
 // The dialog that imports a participant list. An on-demand bundle, because of its spreadsheet libraries.
 
-import { useMemo, useRef, useState } from 'preact/hooks';
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { useDesk } from '../components/context.js';
 import { Dialog, showDialog } from '../components/dialog.jsx';
 import { TextField } from '../components/fields.jsx';
 import { FileButton } from '../components/file_button.jsx';
 import { ErrorText } from '../components/text.jsx';
+import { problemText } from '../files/file_problem.js';
+import { openTable } from '../files/file_reader.js';
 import { firstChoices, importPeople, planImport } from './import_plan.js';
 import { ImportPreview } from './preview.jsx';
-import { FILE_BYTES_MAX, readTableFile, readText } from './table_file.js';
+import { readText } from './table_file.js';
 
 /** @typedef {import('./table_file.js').Table} Table */
 /** @typedef {import('./table_file.js').TextChoices} TextChoices */
@@ -17,13 +19,8 @@ import { FILE_BYTES_MAX, readTableFile, readText } from './table_file.js';
 /** @param {Desk} desk @param {CardList} list */
 export const openImport = (desk, list) => showDialog(desk, () => <ImportDialog list={list} />);
 
-/** @param {File | string} source a file or pasted text @param {TextChoices} format @returns {Promise<Table | import('./table_file.js').Unreadable>} */
-async function readSource(source, format) {
-  if (typeof source === 'string') return readText(source, format);
-  return source.size > FILE_BYTES_MAX
-    ? { problem: 'too_big' }
-    : readTableFile(new Uint8Array(await source.arrayBuffer()), format);
-}
+/** The others are explained as for any document. */
+const OWN_PROBLEMS = ['too_big', 'not_xlsx', 'damaged', 'not_a_table', 'empty', 'quotes'];
 
 /** @param {{list: CardList}} props */
 function ImportDialog({ list }) {
@@ -31,7 +28,8 @@ function ImportDialog({ list }) {
   const [source, setSource] = useState(/** @type {File | string} */ (''));
   const [reading, setReading] = useState(/** @type {Reading | null} */ (null));
   const [problem, setProblem] = useState('');
-  const readings = useRef(0);
+  const current = useRef(new AbortController());
+  useEffect(() => () => current.current.abort(), []);
   const plan = useMemo(
     () => reading && planImport(i18n, reading.table, reading.choices, reading.known),
     [i18n, reading],
@@ -41,12 +39,15 @@ function ImportDialog({ list }) {
   async function read(next, format = {}) {
     if (next === undefined) return;
     setSource(next);
-    const mine = ++readings.current,
-      table = await readSource(next, format).catch(() => /** @type {const} */ ({ problem: 'damaged', row: 0 }));
-    if (mine !== readings.current) return;
+    current.current.abort();
+    const { signal } = (current.current = new AbortController()),
+      table = typeof next === 'string' ? readText(next, format) : await openTable(next, format, signal);
+    if (signal.aborted) return;
     const known = { groups: state.workshop?.groups ?? [], cards: list.cards, rows: list.rows };
     setReading('problem' in table ? null : { table, known, choices: firstChoices(table) });
-    setProblem('problem' in table ? t(`roster_${table.problem}`, { row: table.row ?? 0 }) : '');
+    if (!('problem' in table)) return setProblem('');
+    const { problem: kind, row = 0 } = table;
+    setProblem(OWN_PROBLEMS.includes(kind) ? t(`roster_${kind}`, { row }) : problemText(i18n, table));
   }
   /** @param {DragEvent} event */
   function takeDrop(event) {

@@ -25,6 +25,8 @@ export function shownSheet(values, layout) {
   for (const row of layout.hidden_rows) marksOf(row).hidden = true;
   for (const { row, column } of layout.struck) marksOf(row).struck.push(column);
   for (const { row, column, text } of layout.errors) if (rows[row]?.[column] !== undefined) rows[row][column] = text;
+  for (const { row, column } of layout.percents)
+    if (rows[row]?.[column]) rows[row][column] = `${Number((100 * Number(rows[row][column])).toPrecision(12))}%`;
 
   // A merged cell counts for each of its filled rows. It is not repeated sideways, where it is usually a title.
   const is_filled = rows.map((cells) => cells.some((cell) => cell !== ''));

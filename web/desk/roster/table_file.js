@@ -19,9 +19,11 @@ import { worksheetLayouts } from './workbook_layout.js';
  */
 /** @typedef {{encoding?: string, delimiter?: string, keeps_lines?: boolean}} TextChoices */
 /** @typedef {{sheets: Sheet[]} & TextChoices} Table `encoding` is set only if it was not Unicode, and `delimiter` only for text */
-/** @typedef {{problem: 'too_big' | 'not_xlsx' | 'damaged' | 'not_a_table' | 'empty' | 'quotes', row?: number}} Unreadable */
+/** @typedef {{problem: 'too_big' | 'too_many_cells' | 'too_long' | 'too_slow' | 'failed' | 'not_xlsx' | 'damaged' | 'not_a_table' | 'empty' | 'quotes', row?: number, cell?: string}} Unreadable */
 
 export const FILE_BYTES_MAX = 5_000_000;
+/** Rows times columns, of all sheets together: the library fills in every cell up to the last. */
+const CELLS_MAX = 1_000_000;
 export const DELIMITERS = ['\t', ';', ',', '|', '\u061b', '\u060c'];
 export const ENCODINGS = ['windows-1256', 'windows-1252'];
 
@@ -55,6 +57,8 @@ async function readWorkbook(bytes, { keeps_lines }) {
     const stored = storedArchive(parts);
     const layouts = worksheetLayouts(parts),
       options = { parseNumber: String, sheets: layouts.map(({ number }) => number) };
+    if (layouts.reduce((sum, { cells }) => sum + cells, 0) > CELLS_MAX)
+      return { problem: 'too_many_cells', cell: [...layouts].sort((a, b) => b.cells - a.cells)[0].last_cell };
     const sheets = (await readXlsx(stored, options))
       .map(({ sheet, data }, at) => {
         const values = data.map((row) => row.map((cell) => cellText(cell, keeps_lines)));
@@ -77,7 +81,9 @@ function guessEncoding(bytes) {
 
 /** @param {string} text @param {string} delimiter @param {boolean} [keeps_lines] */
 function parse(text, delimiter, keeps_lines) {
-  const { data, errors } = Papa.parse(text, { delimiter, newline: '\n' });
+  // Some programs write a space after each delimiter, which would make a quoted cell plain text.
+  const tidy = text.replace(/"(?:[^"]|"")*"|([,;]) +(?=")/gu, (found, sign) => (sign === delimiter ? sign : found));
+  const { data, errors } = Papa.parse(tidy, { delimiter, newline: '\n' });
   return { rows: data.map((row) => row.map((cell) => cellText(cell, keeps_lines))), errors };
 }
 

@@ -61,8 +61,8 @@ export async function saveSheet(desk, rows) {
 
 /** Throws an error with a translated message. @param {Desk} desk @param {File} file @param {() => Row[]} rowsNow */
 export async function openSheet(desk, file, rowsNow) {
-  const { readSpreadsheet } = await loaded(desk.i18n, import('../files/spreadsheets.js')),
-    table = await readSpreadsheet(file);
+  const { openTable } = await loaded(desk.i18n, import('../files/file_reader.js')),
+    table = await openTable(file, { keeps_lines: true });
   if ('problem' in table) throw new Error(problemText(desk.i18n, table));
   const sheets = table.sheets.map(({ rows }) => rows),
     read = () => changesIn(sheets, rowsNow(), desk.state.workshop?.languages ?? []);

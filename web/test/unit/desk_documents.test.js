@@ -3,9 +3,13 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { textOfClipboard, textOfDocument } from '../../desk/files/document_file.js';
+import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
+
+import { textOfClipboard } from '../../desk/files/document_file.js';
+import { readDocument } from '../../desk/files/read_document.js';
 import { readAgenda } from '../../desk/paste/agenda.js';
 import { corrected, definitionOfPasted, wantedItems } from '../../desk/paste/pasted_items.js';
+import { IN_HEADINGS, readSheets, suggestedLayout, textOfLayout } from '../../desk/paste/sheets.js';
 import { seeded } from './seeded.js';
 import { xlsxOf } from './spreadsheets.js';
 import { docxOf, paragraph, table } from './word_files.js';
@@ -13,7 +17,12 @@ import { docxOf, paragraph, table } from './word_files.js';
 const summary = ({ kind, title, options, scale }) =>
   [`${kind}: ${title}`, ...options].join(' | ') + (scale ? ` ~ ${scale}` : '');
 const read = (text) => readAgenda(text).items.map(summary);
-const opened = (bytes, name) => textOfDocument({ t: (key) => key }, new File([bytes], name));
+
+async function opened(bytes, name) {
+  const found = await readDocument(new File([bytes], name));
+  if (found.problem) throw new Error(`unreadable_${found.problem}`);
+  return found.sheets ? readSheets(found.sheets, 'en').text : found.text;
+}
 
 const BLOCKS = {
   '1. Rank these:\n___ Price\n___ Speed': ['borda: Rank these | Price | Speed'],
@@ -21,6 +30,8 @@ const BLOCKS = {
   'Your sector?\no Leather\no Textiles': ['plurality: Your sector? | Leather | Textiles'],
   'الجنس: ذكر ( ) أنثى ( )': ['plurality: الجنس | ذكر | أنثى'],
   'القطاع؟ أ) جلود ب) أحذية ج) أثاث': ['plurality: القطاع؟ | جلود | أحذية | أثاث'],
+  '1. Export?\n• Yes, where to? ____\n• No': ['plurality: Export? | Yes, where to? | No'],
+  '1. Useful?\n\n| 1 | 2 | 3 |\n|  |  |  |': ['plurality: Useful? | 1 | 2 | 3'],
   'Comments\n__________': ['words: Comments'],
   'How was it?\nPoor 1 2 3 Excellent': ['plurality: How was it? | 1 Poor | 2 | 3 Excellent'],
   'Rate these (Agree, Neutral, Disagree)\n- Fees\n- Hours': [
@@ -110,6 +121,7 @@ test('a file that cannot be read is refused with the cause', async () => {
   for (const [bytes, cause] of [
     [new Uint8Array(26e6), 'too_big'],
     [docxOf(paragraph('x'.repeat(21e6))), 'too_big'],
+    [docxOf(paragraph('x').repeat(100_000)), 'too_long'],
     [word.slice(0, word.length >> 1), 'damaged'],
     [docxOf(paragraph('')), 'empty'],
     ['{\\rtf1 Why?}', 'not_xlsx'],
@@ -141,4 +153,130 @@ test('items can be split, joined, retyped and left out, and a scale reversed', (
   );
   const methodOf = (scale) => definitionOfPasted({ ...items.at(-1), scale }, 'x', false).method;
   assert.deepEqual([methodOf(['١', '٢', '٣']), methodOf(['Poor', 'Good'])], ['score', 'majority_judgment']);
+});
+
+const sheetsOf = (sheets) => Object.entries(sheets).map(([name, rows]) => ({ name, rows }));
+
+test('a legend labels the ends of the grid below it, and leaves the question as its title', () => {
+  const [item, ...others] = readAgenda(
+    '1. How useful?\n1 = not at all;  3 = very\n\n|  | 1 | 2 | 3 |\n| Talks |  |  |  |\n| Visits |  |  |  |',
+  ).items;
+  assert.deepEqual([item.title, others], ['How useful?', []]);
+  assert.deepEqual(definitionOfPasted(item, 'x', false).params, { min: 1, max: 3, low: 'not at all', high: 'very' });
+});
+
+test('a heading with a colon before sentences is no question', () => {
+  const { items } = readAgenda(
+    'Our aims:\nAfter this day, members will:\n• Know the export rules.\n• Have a price list.',
+  );
+  assert.deepEqual([...new Set(items.map(({ kind }) => kind))], ['slide']);
+});
+
+test('an imported written question starts with hidden results', () =>
+  assert.equal(definitionOfPasted(readAgenda('Your code word: ____').items[0], 'x', false).results, 'hidden'));
+
+test('headings are recognised below instructions and with remarks', () => {
+  const { text, unclear } = readSheets(
+    sheetsOf({
+      Quiz: [
+        ['Write one question in each row.', '', '', ''],
+        ['Question - up to 100 letters', 'Answer 1 - short', 'Answer 2 - short', 'Correct answer(s) - one or more'],
+        ['Softest?', 'Goat', 'Buffalo', '1'],
+      ],
+    }),
+    'en',
+  );
+  assert.deepEqual([read(text), unclear], [['plurality: Softest? | Goat | Buffalo'], []]);
+});
+
+test('a sheet without known headings gives nothing until its layout is chosen', () => {
+  const rows = [
+    ['Timestamp', 'Size?', 'Export?'],
+    ['2027-01-04', 'Small', 'Yes'],
+    ['2027-01-05', 'Large', 'No'],
+    ['2027-01-06', 'Small', 'No'],
+  ];
+  assert.deepEqual(readSheets(sheetsOf({ Responses: rows }), 'en'), {
+    text: '',
+    unclear: sheetsOf({ Responses: rows }),
+  });
+  assert.deepEqual(suggestedLayout(rows), { header: 0, question: IN_HEADINGS, columns: [1, 2] });
+  assert.deepEqual(read(textOfLayout(rows, suggestedLayout(rows))), [
+    'plurality: Size? | Small | Large',
+    'plurality: Export? | Yes | No',
+  ]);
+  const by_row = [
+    ['Sec.', 'Wording', 'Red', 'Blue'],
+    ['20', 'Best day', 'Monday', 'Friday'],
+  ];
+  assert.deepEqual(read(textOfLayout(by_row, { header: 0, question: 1, columns: [2, 3] })), [
+    'plurality: Best day | Monday | Friday',
+  ]);
+});
+
+test('an XLSForm gives its plain questions in the language of the workshop, and lists the rest', () => {
+  const form = sheetsOf({
+    survey: [
+      ['type', 'name', 'label::English (en)', 'label::French (fr)', 'relevant'],
+      ['start', 'start', '', '', ''],
+      ['select_multiple days', 'days', 'Which days', 'Quels jours', ''],
+      ['text', 'why', 'Why', 'Pourquoi ${days}', 'selected(days)'],
+      ['geopoint', 'where', 'Where', 'Où donc', ''],
+      ['select_one_from_file towns.csv', 'town', 'Town', 'Ville', ''],
+    ],
+    choices: [
+      ['list_name', 'name', 'label::English (en)', 'label::French (fr)'],
+      ['days', 'm', 'Monday', 'Lundi'],
+      ['days', 'f', 'Friday', 'Vendredi'],
+    ],
+  });
+  const { items, skipped } = readAgenda(readSheets(form, 'fr').text);
+  assert.deepEqual(items.map(summary), ['approval: Quels jours | Lundi | Vendredi', 'words: Pourquoi …']);
+  assert.deepEqual(skipped, ['Où donc · (geopoint)', 'Ville · (select_one_from_file towns.csv)', 'selected(days)']);
+});
+
+test('a workbook is refused with its last cell before its empty cells are filled in', async () => {
+  const rows = [['Which first?'], ...Array.from({ length: 50_000 }, () => []), [...Array(25).fill(''), 'x']];
+  assert.deepEqual(await readDocument(new File([xlsxOf({ One: rows })], 'a.xlsx')), {
+    problem: 'too_many_cells',
+    cell: 'Z50002',
+  });
+});
+
+test('a column of ratings gives the whole scale in order, and a table of ratings is asked about', () => {
+  const rows = [
+    ['Level', 'A1', 'A2', 'A3'],
+    ['Graduate', '4', '2', '3'],
+    ['Student', '1', '5', '3'],
+    ['Graduate', '2', '2', '1'],
+  ];
+  assert.equal(readSheets(sheetsOf({ Data: rows }), 'en').text, '');
+  assert.deepEqual(read(textOfLayout(rows, { header: 0, question: IN_HEADINGS, columns: [1] })), [
+    'plurality: A1 | 1 | 2 | 3 | 4',
+  ]);
+});
+
+test('a space before a quoted cell, or a remark after a question, changes nothing', async () => {
+  assert.deepEqual(read(await opened('Question, Option 1, Option 2\n"Where?", "Here, now", "There"', 'a.csv')), [
+    'plurality: Where? | Here, now | There',
+  ]);
+  assert.deepEqual(read('What do you call risks? - ask for their own word'), [
+    'words: What do you call risks? - ask for their own word',
+  ]);
+});
+
+test('a percentage reads as the sheet shows it', async () => {
+  const parts = unzipSync(xlsxOf({ One: [['Question', 'Option 1', 'Option 2'], ['How much?']] })),
+    edit = (path, end, more) => (parts[path] = strToU8(strFromU8(parts[path]).replace(end, `${more}$&`))),
+    sheet = Object.keys(parts).find((path) => /sheet1\.xml$/.test(path));
+  parts['xl/styles.xml'] = strToU8(
+    '<styleSheet><numFmts><numFmt numFmtId="170" formatCode="0.0%"/></numFmts><cellXfs><xf numFmtId="0"/><xf numFmtId="9"/><xf numFmtId="170"/></cellXfs></styleSheet>',
+  );
+  edit(
+    'xl/_rels/workbook.xml.rels',
+    '</Relationships>',
+    '<Relationship Id="s" Type="http://schemas.openxmlformats.org/officeDocument/2006/relationships/styles" Target="styles.xml"/>',
+  );
+  edit(sheet, '</row></sheetData>', '<c r="B2" s="1"><v>0.07</v></c><c r="C2" s="2"><v>0.125</v></c>');
+  assert.deepEqual(read(await opened(zipSync(parts), 'a.xlsx')), ['plurality: How much? | 7% | 12.5%']);
 });

@@ -318,7 +318,7 @@ test('a column beside given names is read as family names, or asked about', () =
     assert.equal(familyColumn(heading), 1, heading);
   for (const heading of ['اللقب', 'الكنية', 'العشيرة', '']) assert.equal(familyColumn(heading), 'asks', heading);
   assert.equal(familyColumn('الهاتف', 'عضو', '0791'), undefined);
-  assert.equal(familyColumn('اللقب', 'عضو نموذجي أول', 'مهندس'), undefined, 'beside whole names, it is a title');
+  assert.equal(familyColumn('اللقب', 'عضو نموذجي أول', 'مهندس'), 'asks', 'also beside long names');
 });
 
 test('an import keeps the people who are on the list, and makes the cards that are missing', async () => {

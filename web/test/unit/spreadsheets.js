@@ -32,7 +32,7 @@ function sheetXml(rows, { hidden_rows = [], merged = [] } = {}) {
   const lines = rows.map((row, at) =>
     row.length === 0
       ? ''
-      : `<row r="${at + 1}"${hidden_rows.includes(at + 1) ? ' hidden="1"' : ''}>${row.map((value, column) => (value === '' ? '' : cellXml(value, `${'ABCDEFGH'[column]}${at + 1}`))).join('')}</row>`,
+      : `<row r="${at + 1}"${hidden_rows.includes(at + 1) ? ' hidden="1"' : ''}>${row.map((value, column) => (value === '' ? '' : cellXml(value, `${'ABCDEFGHIJKLMNOPQRSTUVWXYZ'[column]}${at + 1}`))).join('')}</row>`,
   );
   const merges = merged.map((range) => `<mergeCell ref="${range}"/>`).join('');
   return `<worksheet xmlns="${MAIN}"><sheetData>${lines.join('')}</sheetData>${merges && `<mergeCells>${merges}</mergeCells>`}</worksheet>`;

@@ -1,0 +1,93 @@
+// The sheets of a workbook as text for the agenda's reader. One whose layout is not recognised is left for the user to explain. Pure.
+
+import { outlineText, tableLines } from '../files/outline.js';
+import { isQuestion, isQuestionLabel } from './agenda_marks.js';
+import { isKnownTable } from './agenda_table.js';
+import { xlsformTable } from './xlsform.js';
+
+/** @typedef {{name: string, rows: string[][]}} PlainSheet without hidden or empty rows and columns */
+/**
+ * @typedef {object} Layout
+ * @property {number} header the row with the headings; -1 if there is none
+ * @property {number} question its column; IN_HEADINGS if each column is a question
+ * @property {number[]} columns those with the options, or with the questions
+ */
+
+export const IN_HEADINGS = -1;
+/** A column with more different answers than this holds written ones. */
+const CHOICES_MAX = 12;
+
+/** @param {string[][]} rows */
+const linesOf = (rows) => tableLines(rows.map((row) => row.map((cell) => ({ lines: cell.split('\n') }))));
+
+/** @param {import('../roster/table_file.js').Sheet} sheet @returns {PlainSheet} */
+function visiblePart({ name, rows, marks }) {
+  const shown = rows.filter((_, at) => !marks?.get(at)?.hidden),
+    width = shown.reduce((most, row) => Math.max(most, row.length), 0),
+    // Unused columns would look like cells to tick.
+    used = [...Array(width).keys()].filter((at) => shown.some((row) => row[at]));
+  return { name, rows: shown.map((row) => used.map((at) => row[at] ?? '')) };
+}
+
+/**
+ * @param {import('../roster/table_file.js').Sheet[]} all @param {string} lang the workshop's
+ * @returns {{text: string, unclear: PlainSheet[]}}
+ */
+export function readSheets(all, lang) {
+  const form = xlsformTable(all, lang);
+  if (form) return { text: outlineText(linesOf(form)), unclear: [] };
+  const sheets = all.filter(({ hidden }) => !hidden).map(visiblePart),
+    filled = (/** @type {PlainSheet} */ { name, rows }) => ({ name, rows: rows.filter((row) => row.some(Boolean)) }),
+    // A single column is a list, and is read like any text.
+    known = sheets.filter((sheet) => sheet.rows[0]?.length === 1 || isKnownTable(filled(sheet).rows));
+  return {
+    text: outlineText(
+      known.flatMap(({ name, rows }) => [...(sheets.length > 1 ? [`# ${name}`] : []), ...linesOf(rows)]),
+    ),
+    unclear: sheets
+      .filter((sheet) => !known.includes(sheet))
+      .map(filled)
+      .filter(({ rows }) => rows.length > 0),
+  };
+}
+
+/** What the question about a sheet starts with. @param {string[][]} rows @returns {Layout} */
+export function suggestedLayout(rows) {
+  const columns = [...rows[0].keys()],
+    isWide = (/** @type {string[]} */ row) => 2 * row.filter(Boolean).length > row.length,
+    top = Math.max(0, rows.findIndex(isWide)),
+    asked = columns.filter((at) => isQuestion(rows[top][at]));
+  // An export of responses has sentences as its headings, and shorter answers below them.
+  const worded = columns.filter((at) => asked.includes(at) || rows[top][at].length > 25);
+  if (asked.length > 1 || (worded.length > 2 && 2 * worded.length > columns.length))
+    return { header: top, question: IN_HEADINGS, columns: worded };
+  const questionsIn = (/** @type {number} */ at) => rows.filter((row) => isQuestion(row[at])).length,
+    named = rows[top].findIndex(isQuestionLabel),
+    question = named >= 0 ? named : [...columns].sort((a, b) => questionsIn(b) - questionsIn(a))[0];
+  return { header: asked.length > 0 ? top - 1 : top, question, columns: columns.filter((at) => at > question) };
+}
+
+/** @param {string[][]} rows @param {Layout} layout @returns {string} a table with headings that the reader knows */
+export function textOfLayout(rows, { header, question, columns }) {
+  const body = rows.slice(header + 1);
+  /** @param {number} at */
+  function answersIn(at) {
+    const answers = [...new Set(body.map((row) => row[at]).filter(Boolean))];
+    if (answers.length < 2 || answers.length > CHOICES_MAX) return [];
+    // People's answers come in any order, and may leave out points of a scale.
+    const numbers = answers.map(Number),
+      least = Math.min(...numbers),
+      length = Math.max(...numbers) - least + 1;
+    return numbers.every(Number.isInteger) && length <= CHOICES_MAX
+      ? Array.from({ length }, (_, step) => String(least + step))
+      : answers;
+  }
+  const options = columns.filter((at) => at !== question),
+    questions =
+      question === IN_HEADINGS
+        ? columns.map((at) => [rows[header]?.[at] ?? '', ...answersIn(at)])
+        : body.map((row) => [row[question], ...options.map((at) => row[at])]);
+  const width = questions.reduce((most, row) => Math.max(most, row.length), 3),
+    headings = Array.from({ length: width }, (_, at) => (at === 0 ? 'Question' : `Option ${at}`));
+  return outlineText(linesOf([headings, ...questions.map((row) => headings.map((_, at) => row[at] ?? ''))]));
+}
