@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <initializer_list>
+#include <boost/algorithm/string/replace.hpp>
 
 namespace sawt::exporting {
 
@@ -56,7 +57,7 @@ std::string prose(std::string_view text) {
     std::size_t open = 0;
     while (!text.empty()) {
         const std::size_t at = std::min(text.find(isolates.substr(0, 2)), text.size());
-        html += escaped(text.substr(0, at));
+        html += boost::replace_all_copy(escaped(text.substr(0, at)), "\n", "<br>");
         text.remove_prefix(at);
         if (text.empty()) break;
         const std::string_view mark = text.substr(0, size);

@@ -273,7 +273,7 @@ std::string pages::heading(const json& vote) const {
         status = say_(verb(vote, is_open(vote) ? words::open : is_closed(vote) ? words::closed : words::soon));
     if (whole_at(vote, "round") > 1) status += " · " + say_.counted(words::round, whole_at(vote, "round"));
     return paragraph(is_open(vote) ? "pill open" : "pill", status) + element("h1", {}, say_.text(at(vote, "title"))) +
-        paragraph("soft", say_.text(at(vote, "note"))) +
+        paragraph("soft note", with_links(say_.text(at(vote, "note")))) +
         (vote.contains("image")
                 ? link("button", here_.images() + text_at(at(vote, "image"), "full"), say_(words::slide_show))
                 : "") +

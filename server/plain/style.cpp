@@ -19,6 +19,7 @@ h1,h2{margin:.5em 0;font-size:1.4em;line-height:1.45}
 h1{font-size:max(1em,min(1.4em,8vw))}
 h2{margin-top:1.4em;font-size:1.1em}
 p{margin:.6em 0}
+.note,small{white-space:pre-line}
 small,.soft{color:#525d68;font-weight:400}
 fieldset,legend{min-width:0;width:100%;margin:0;padding:0;border:0}
 legend{padding:.3em 0;font-weight:700}

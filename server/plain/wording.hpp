@@ -42,6 +42,7 @@ using attributes = std::initializer_list<attribute>;
 std::string tag(std::string_view name, attributes with);
 std::string element(std::string_view name, attributes with, std::string_view inside);
 std::string paragraph(std::string_view look, std::string_view inside);  // none where nothing is inside
+std::string with_links(std::string_view html);  // of an organiser's escaped text, for its web addresses
 std::string hidden(std::string_view name, std::string_view value);
 
 class wording {

@@ -64,6 +64,7 @@ function entriesOf(web) {
     'card',
     'code',
     'encryption',
+    'links',
     'pictures',
     'questions',
     'receipts',

@@ -12,6 +12,7 @@ const ADDRESSES = {
   card: '/m/card.js',
   code: '/m/code.js',
   encryption: '/m/encryption.js',
+  links: '/m/links.js',
   matrix: '/m/matrix.js',
   pairs: '/m/pairs.js',
   pictures: '/m/pictures.js',

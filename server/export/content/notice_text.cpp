@@ -3,6 +3,8 @@
 #include "server/export/html.hpp"
 #include "server/export/words.hpp"
 
+#include <boost/algorithm/string/replace.hpp>
+
 namespace sawt::exporting::content {
 
 namespace {
@@ -42,7 +44,9 @@ std::vector<std::string> notice_texts(const voice& in, std::span<const notice> a
 
 std::string conditions_text(const voice& in, const decision& of) {
     const bool may_have_conditions = !of.plan.in_favour.empty() || is_budget(of.plan);
-    return may_have_conditions && !of.plan.note.empty() ? isolated(in.text(of.plan.note)) : "";
+    if (!may_have_conditions || of.plan.note.empty()) return "";
+    // Outputs may put each line in a paragraph, and an isolate must end within its own.
+    return boost::replace_all_copy(isolated(in.text(of.plan.note)), "\n", "\u2069\n\u2068");
 }
 
 std::vector<std::string> beside_result(const voice& in, const decision& of) {

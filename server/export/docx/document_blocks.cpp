@@ -60,7 +60,13 @@ std::string word_blocks::paragraph(const std::string& text, const paragraph_form
     std::string letters = format.strong ? "<w:b/><w:bCs/>" : "";
     if (format.struck) letters += "<w:strike/>";
     if (format.missing) letters += R"(<w:color w:val="8A3F00"/><w:shd w:val="clear" w:color="auto" w:fill="FDF0D9"/>)";
-    const std::string runs = text_runs(has_letters(text) ? text : isolated(text), rtl, letters);
+    std::string runs;
+    for (std::size_t start = 0, end = 0; end != std::string::npos; start = end + 1) {
+        end = text.find('\n', start);
+        const std::string line = text.substr(start, end - start);
+        runs += (start > 0 ? "<w:r><w:br/></w:r>" : "") +
+            text_runs(has_letters(line) ? line : isolated(line), rtl, letters);
+    }
     return xml + "</w:pPr>" + format.xml_before + runs + format.xml_after + "</w:p>";
 }
 

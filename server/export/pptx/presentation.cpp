@@ -128,7 +128,9 @@ public:
         for (const std::string& remark : remarks)
             sentences.append(sentences.empty() ? "" : sentences.ends_with('.') ? " " : ". ").append(remark);
         if (charts.empty()) return add(texts(title, {outcome_text(in_, of), sentences}, facts), content_links());
-        const std::vector lead{slide.headline, sentences};
+        std::vector lead{slide.headline};
+        std::istringstream lines(sentences);
+        for (std::string line; std::getline(lines, line);) lead.push_back(line);
         if (!slide.cards.empty()) return add_cards(texts(title, lead, ""), slide.cards, facts);
         if (!cloud.empty()) return add(texts(title, lead, facts) + cloud_shape(slide.cloud, cloud), content_links());
         const result_chart& first = charts.front();

@@ -9,7 +9,8 @@ import { shownTurnout } from '../turnout.js';
 export function Turnout({ scene, state, since, size }) {
   const { i18n } = useProjector();
   const { voted, voters, key } = shownTurnout(scene, state),
-    is_open = scene.status === 'open';
+    is_open = scene.status === 'open',
+    sentence = i18n.t(key, { n: voted, voters });
   return (
     <div
       class={`turnout turnout-${size}`}
@@ -20,8 +21,9 @@ export function Turnout({ scene, state, since, size }) {
       {is_open && voters === 0 ? (
         <p class="turnout-text">{i18n.t('nobody_here')}</p>
       ) : (
-        <p class="turnout-text">
-          <b class="turnout-number num">{i18n.number(voted)}</b> {i18n.t(key, { n: voted, voters })}
+        // The number begins the sentence, which is marked if it is English on a right-to-left page.
+        <p class="turnout-text" dir={sentence.startsWith('\u200e') ? 'ltr' : undefined}>
+          <b class="turnout-number num">{i18n.number(voted)}</b> {sentence}
         </p>
       )}
       {(is_open || size === 'hero') && (

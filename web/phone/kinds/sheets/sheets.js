@@ -53,7 +53,7 @@ export function createTableView(context) {
   const meta = createMeta(i18n),
     ask = el('h1', { tabindex: -1 }),
     list = el('div', { class: 'groups' }),
-    note = el('p', { class: 'soft' }),
+    note = el('p', { class: 'soft note' }),
     choice = el('div', { class: 'stack' }, ask, note, list);
   const label = el('p', { class: 'soft' }),
     number = el('bdi', { class: 'seat-number num', 'data-table': '' }),

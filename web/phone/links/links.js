@@ -1,0 +1,19 @@
+// Makes the web addresses in an item's note into links. Only organisers write notes.
+
+import { el } from '../../shared/dom.js';
+
+/** Punctuation at the end belongs to the sentence, unless it closes a bracket of the address. */
+const ADDRESS = /(https?:\/\/(?:[^\s<>"()\p{Cf}]|\([^\s()]*\))*(?:[\p{L}\p{N}/=#_]|\([^\s()]*\)))/iu;
+
+/** @type {import('../extras.js').Extra['decorate']} */
+export function decorate(main) {
+  for (const note of main.querySelectorAll('p.note')) {
+    const parts = (note.textContent ?? '').split(ADDRESS);
+    if (parts.length === 1 || note.childElementCount > 0) continue;
+    note.replaceChildren(
+      ...parts.map((part, at) =>
+        at % 2 === 0 ? part : el('a', { href: part, target: '_blank', rel: 'noopener noreferrer', dir: 'ltr' }, part),
+      ),
+    );
+  }
+}
