@@ -63,7 +63,9 @@ export function createPage({ i18n, theme, downloads, checker }) {
 
   const as_adopted = el('input', { type: 'checkbox', 'data-act': 'as-adopted' }),
     adopted_choice = el('label', { class: 'take-option' }, as_adopted, i18n.t('file_as_adopted')),
-    with_annex = el('input', { type: 'checkbox', 'data-act': 'with-annex' });
+    with_annex = el('input', { type: 'checkbox', 'data-act': 'with-annex' }),
+    annex_label = el('span'),
+    about_log = secrecy(i18n);
   const language = el('select', { class: 'language', 'data-field': 'document-language', onchange: showWording }),
     wording = el('p', { class: 'small soft' }),
     language_choice = el('label', { class: 'take-option' }, i18n.t('file_language'), language);
@@ -98,7 +100,7 @@ export function createPage({ i18n, theme, downloads, checker }) {
         language_choice,
         wording,
         el('div', { class: 'take-files take-first' }, word_file, minutes_file, file('slides'), file('pdf')),
-        el('label', { class: 'take-option' }, with_annex, i18n.t('file_with_annex')),
+        el('label', { class: 'take-option' }, with_annex, annex_label),
         adopted_choice,
         open_note,
         failed,
@@ -123,7 +125,7 @@ export function createPage({ i18n, theme, downloads, checker }) {
         votes,
       ),
       verdict.root,
-      secrecy(i18n),
+      about_log,
     ),
   );
 
@@ -176,6 +178,8 @@ export function createPage({ i18n, theme, downloads, checker }) {
       nameFileButton(i18n, word_file, fileKeyOf('plan', state));
       setShown(minutes_file, hasStrategy(state));
       with_annex.defaultChecked = hasCheckCodes(state); // until the reader has chosen
+      setShown(about_log, hasCheckCodes(state) || checker.check.status !== 'none');
+      setText(annex_label, i18n.t(hasCheckCodes(state) ? 'file_with_annex' : 'file_with_proof'));
       const { workshop, room } = state,
         languages = documentLanguages(state, i18n);
       setShown(language_choice, languages.length > 1);

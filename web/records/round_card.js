@@ -10,6 +10,7 @@ import { createExplainedList } from '../shared/explained_list.js';
 import { createGroupTable } from '../shared/group_table.js';
 import { createNoticeList } from '../shared/notice_list.js';
 import { createOutcomeTables } from '../shared/outcome_table.js';
+import { showsCheckCode } from '../shared/purpose.js';
 import { remarksOf } from '../shared/remarks.js';
 import { ruleParts } from '../shared/rules.js';
 import { badgeText, isSealed, secrecyOf } from '../shared/secrecy.js';
@@ -129,6 +130,8 @@ export function createRoundCard(i18n, files, chart) {
             ],
           ],
       group_work,
+      // A poll shows its code once the reader verifies.
+      showsCheckCode(item) || group_work || check.status !== 'none',
     );
     const counted = (result?.turnout.counted ?? 0) > 0;
     const coming = state_of === 'closed' && !!tally?.short;
@@ -174,14 +177,15 @@ export function createRoundCard(i18n, files, chart) {
     if (group_work && verdict.dataset.verdict !== 'wrong') setShown(verdict, false);
   }
 
-  /** @param {[string, string, string][]} rows @param {boolean} group_work has no turnout */
-  function drawFacts(rows, group_work) {
+  /** @param {[string, string, string][]} rows @param {boolean} group_work has no turnout @param {boolean} shows_code */
+  function drawFacts(rows, group_work, shows_code) {
     keyed(
       facts,
       rows.filter(([name]) => !group_work || name === 'check'),
       ([name]) => name,
       ([name]) => el('div', { 'data-fact': name }, el('dt'), el('dd', { class: 'num' })),
       (node, [name, term, value]) => {
+        setShown(node, name !== 'check' || shows_code);
         setText(node.children[0], term);
         setText(node.children[1], value);
         setAttr(node.children[1], 'class', name === 'check' && /^[0-9A-Z]{4}-/.test(value) ? 'code' : 'num');

@@ -1,11 +1,12 @@
 // What would go wrong if the workshop began now. Pure.
 
+import { sameForm } from '../../shared/same_form.js';
 import { itemsInOrder } from '../../shared/store.js';
 import { incompleteLanguages, printedRows } from '../translations/printed.js';
 
 /**
  * @typedef {object} Finding
- * @property {'empty'|'unsaved'|'options'|'source'|'source_later'|'image'|'logo'|'outdated'|'untranslated'|'no_cards'|'locked'|'tested'} kind
+ * @property {'empty'|'unsaved'|'options'|'repeated_option'|'source'|'source_later'|'image'|'logo'|'outdated'|'untranslated'|'no_cards'|'locked'|'tested'} kind
  * @property {string} [item]
  * @property {string[]} [languages] that are outdated or incomplete
  */
@@ -45,6 +46,15 @@ function voteProblem({ items, order }, { id, form, options = [], carries }) {
   return order.indexOf(carries) > order.indexOf(id) && items[carries].status !== 'closed' ? 'source_later' : null;
 }
 
+/** Options with pictures or details may share a name. @param {Item} vote */
+function hasRepeatedOption({ options = [] }) {
+  const wordings = options
+    .filter(({ image, detail }) => !image && !detail)
+    .flatMap(({ text }) => Object.entries(typeof text === 'string' ? { '': text } : text))
+    .map(([lang, text]) => `${lang} ${sameForm(String(text)) || text}`);
+  return new Set(wordings).size < wordings.length;
+}
+
 /**
  * @param {State} state
  * @param {object} known what the state does not tell
@@ -74,6 +84,10 @@ export function findingsOf(state, { lacksImage, unsaved }) {
     ...unsaved.map((id) => finding('unsaved', id)),
     ...itemsInOrder(state).flatMap((item) => [
       finding(item.kind === 'vote' && item.status === 'waiting' && voteProblem(state, item), item.id),
+      finding(
+        item.status === 'waiting' && item.method !== 'sheets' && hasRepeatedOption(item) && 'repeated_option',
+        item.id,
+      ),
       finding(lacksImage(item) && 'image', item.id),
       outdated(item.id),
     ]),

@@ -238,15 +238,16 @@ export function createHand(desk, item, round, looked, onChange) {
       for (const term of suggestions.find(([first]) => first === id) ?? []) ticked.add(term);
       onChange();
     },
-    /** Merges the ticked ideas of a suggested group. @param {string} [id] every group unless named */
+    /** Merges the ticked ideas of a suggested group. @param {string} [id] every group unless named @returns {boolean} whether there were any */
     accept(id) {
       const groups = suggested()
         .filter((group) => id === undefined || group.id === id)
         .map(({ ideas }) => ideas.map(({ term }) => term).filter((term) => ticked.has(term)))
         .filter((terms) => terms.length > 1);
-      if (groups.length === 0) return;
+      if (groups.length === 0) return false;
       void send(...groups.map((options) => /** @type {Joining} */ ({ do: 'merge', options })));
       take(held); // the list is laid out again, with the new groups as single rows
+      return true;
     },
     undo() {
       const step = history.pop();

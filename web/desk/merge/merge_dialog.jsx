@@ -11,6 +11,7 @@ import { Notices } from '../shell/notices.jsx';
 import { categoryLabel } from '../ideas/categories.js';
 import { hideText } from '../ideas/hidden_texts.jsx';
 import { createHand } from '../ideas/hand.js';
+import { isStory } from '../sample/story.js';
 import { contentsOf } from '../ideas/ideas.jsx';
 import { mergeCommand } from './keys.js';
 import { Suggestions } from './suggestion_list.jsx';
@@ -31,6 +32,10 @@ export function createMerging(desk) {
       return document.querySelector('[data-dialog="sort"][open]') !== null;
     },
     close: () => close(),
+    /** The sample is run with Space alone, so there it accepts the suggestions. @returns {boolean} whether it did */
+    acceptInSample() {
+      return this.is_open && isStory(desk.state.workshop, desk.state.order) && session?.accept() === true;
+    },
     /** Takes in the new state, and closes if nothing can be merged any more. */
     update() {
       if (this.is_open && (desk.ui.link.phase === 'ended' || !session?.read())) close();
@@ -112,6 +117,7 @@ function MergeDialog({ item, session }) {
   const parts = { session, now, perform, drag: (/** @type {string} */ term) => ({ ...source(term), ...target(term) }) };
   const active = chosen ? `merge-row-${rows.indexOf(chosen)}` : undefined;
 
+  const is_sample = isStory(desk.state.workshop, desk.state.order);
   const footer = (
     <>
       <Notices />
@@ -126,8 +132,15 @@ function MergeDialog({ item, session }) {
           },
           {
             ...button('next', 'next', query ? undefined : 'Enter'),
-            tone: 'act',
+            tone: is_sample ? undefined : 'act',
             ...(!topic && { act: 'sort-finish', label: t('act_carry') }),
+          },
+          is_sample && {
+            act: 'sample-merge',
+            label: t('sample_merge'),
+            cap: 'Space',
+            tone: 'act',
+            run: () => [session.accept(), close()],
           },
         ]}
       />

@@ -60,7 +60,7 @@ export function chartLayoutOf(
     words: { kind: 'terms' },
     sheets: { kind: 'none' },
   };
-  return { kind: 'bars', unit, ranked: false, ...layouts[result] };
+  return { kind: 'bars', unit, ranked: method === 'borda', ...layouts[result] };
 }
 
 /** @param {Lang} lang @param {string} key @returns {string[]} */

@@ -32,6 +32,7 @@ const FIELDS = /** @type {(keyof typeof QUARTERS)[]} */ (Object.keys(QUARTERS));
 function needsCentre({ state, ui }, item) {
   if (isSurvey(state) || isCarrying(state, ui) || (ui.selected !== null && item.id !== state.stage.item)) return true;
   if (ui.details) return true;
+  if (state.stage.view === 'plan') return false;
   if (item.kind !== 'vote' || item.status === 'waiting') return false;
   if (ui.round !== null || (ui.counting && takesHands(item))) return true;
   const is_hidden = !item.revealed && !isSealed(item) && (tallyOf(state, item.id)?.ballots ?? 0) > 0;
@@ -67,6 +68,7 @@ function CurrentItem({ item }) {
     projected = state.items[state.stage.item ?? ''];
   const is_ahead =
     projected && projected !== item && !surveyStep(desk) && ['item', 'groups', 'questions'].includes(state.stage.view);
+  const is_behind_plan = state.stage.view === 'plan' && !needsCentre(desk, item);
   const has_details = item.kind !== 'slide';
   const goBack = () => desk.change({ selected: null, round: null, armed: null });
   return (
@@ -97,7 +99,7 @@ function CurrentItem({ item }) {
       {ui.counting && takesHands(item) && <Hands key={item.round} item={item} />}
       {item.status === 'waiting' && item.note && <UserText as="p" class="item-note" text={item.note} />}
       {item.kind === 'swot' && <Board item={item} />}
-      {item.kind === 'vote' && !isCarrying(state, ui) && <VoteResult item={item} />}
+      {item.kind === 'vote' && !isCarrying(state, ui) && !is_behind_plan && <VoteResult item={item} />}
     </div>
   );
 }

@@ -48,8 +48,8 @@ export function withAnotherLanguage(draft) {
   if (!another) return draft;
   const added = another === BY_TAG ? tagOf(tag) : another;
   if (!added) return undefined;
-  // Nobody has chosen the four languages of a new workshop, so it will be held in the added one.
-  const is_default = !chosen && languages.length === LANGS.length && languages.every((one) => LANGS.includes(one));
+  // Nobody has chosen the language of a new workshop, so it will be held in the added one.
+  const is_default = !chosen && languages.length <= 1;
   const all = is_default ? [added] : [...new Set([...languages, added])];
   return { ...draft, languages: all, chosen: chosen || is_default, another: undefined, tag: undefined };
 }

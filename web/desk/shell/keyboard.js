@@ -36,8 +36,9 @@ export function listenToKeys(desk) {
     if (command === null) return;
     event.preventDefault();
     if (!isMeant(command, event, performance.now())) return;
+    const has_merged = leaves && desk.sorting.acceptInSample();
     desk.sorting.close();
-    desk.commands.run(command);
+    if (!has_merged) desk.commands.run(command);
   });
   // A clicked button gives up the focus, or the next Space would press it again.
   document.addEventListener('click', ({ detail, target }) => {
@@ -47,7 +48,9 @@ export function listenToKeys(desk) {
   return (press, seen) => {
     const leaves = press === 'step' && desk.sorting.is_open;
     if ((isBusy() && !leaves) || !isMeant(press, { key: '', code: '' }, performance.now())) return '';
+    const has_merged = leaves && desk.sorting.acceptInSample();
     desk.sorting.close();
+    if (has_merged) return '';
     switchMode(desk, 'present');
     desk.change({ seen });
     desk.commands.run(press);
