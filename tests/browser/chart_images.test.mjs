@@ -101,7 +101,7 @@ inEachEngine(
     });
 
     test('colours of any notation become RGB and an opacity, and the heading and check code are copied', async (t) => {
-      const rating = { method: 'score', params: { min: 1, max: 5 }, options: OPTIONS },
+      const rating = { method: 'score', params: { min: 1, max: 5 }, options: OPTIONS, decides: true },
         ballots = [1, 2, 4, 5].map((score) => ({ scores: { o0: score, o1: 3, o2: 5 } })),
         desk = await openResults(t, await closedVote(t, rating, ballots), 'ar'),
         paints = [...String(await saves(desk, 'svg')).matchAll(/ (?:fill|stroke)="([^"]*)"/g)].map((found) => found[1]);

@@ -188,6 +188,7 @@ inEachEngine(
         verdicts = compareRounds(replay(files.get('log.jsonl').toString()), results);
       assert.ok(verdicts.length >= 6);
       for (const { item, differences } of verdicts) assert.deepEqual(differences, [], item);
+      await (await facilitator(t, running)).act('agenda', { what: { languages: ['ar', 'en'] } });
       const table = await tableOf(running),
         sheet = named((await sheetsOf(running)).get('Ballots'));
       for (const [item, all] of [

@@ -73,6 +73,7 @@ inEachEngine('the desk', (place) => {
     const id = await addsItem(desk);
     await desk.page.type('[data-field="question"]', 'What is r?');
     await pastes(desk, '[data-field="options"]', '1. brick b\n2. cork c.\n3. قماش');
+    await desk.click('[data-act="purpose-selection"]');
     await unfolds(desk, 'rules');
     await desk.click('[data-field="seats"]'); // WebKit's driver would type without a click
     await desk.page.press('2');

@@ -166,6 +166,7 @@ inEachEngine(
       await desk.click('[data-option-row="o2"] [data-act="option-details"]');
       await desk.page.type('[data-field="detail"]', 'For all');
       await desk.click('[data-answers="w1"]');
+      await desk.click('[data-act="purpose-selection"]');
       await desk.picks('[data-field="tie_break"]', 'order');
       await saves(desk);
       if (onlyInChromium(place, 'accessibility')) assert.deepEqual(await violations(desk.page), []);

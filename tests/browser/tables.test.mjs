@@ -81,9 +81,6 @@ inEachEngine(
         );
       await shows('تجهيز المختبر');
       await shows('دورة من ستة أشهر');
-      await desk.keyUntil({ ...SPACE, stays: true }, () =>
-        desk.page.eval(() => !!document.querySelector('[data-act="carry-pass"]')),
-      );
       await desk.keyUntil(SPACE, () => stage.isShowing({ view: 'plan' }));
       await stage.sees('the plan is there', () => document.querySelectorAll('.objective').length === 2);
       assert.deepEqual(

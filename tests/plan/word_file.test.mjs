@@ -108,7 +108,7 @@ function factsOf(plan, lang) {
       pick(one.title),
       (one.options ?? []).map(({ text }) => pick(text)),
       Object.values(one.result.spellings ?? {}),
-      one.result.spellings && number(unnamedOf(Object.values(one.result.scores))),
+      one.result.spellings && number(unnamedOf(Object.values(one.result.scores).map(Number))),
       (one.options ?? []).map(({ id, text }) => withValue(pick(text), one.result.scores[id] ?? 0)),
       number(one.ballots),
       number(one.voters),

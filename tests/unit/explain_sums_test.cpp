@@ -115,7 +115,7 @@ TEST_CASE("words are explained, in the spelling that most wrote") {
     CHECK(
         in(why.how, "en")
             .starts_with(
-                "Each person may submit up to 3 words or phrases; each counts once per person. Spellings that differ only in"));
+                "Each person may submit up to 3 short responses; each counts once per person. Spellings that differ only in"));
     CHECK(in(why.how, "ar")
               .starts_with("لكل مشارك أن يكتب 3 إجابات قصيرة على الأكثر؛ وتُحتسب كل إجابة مرة واحدة لكل مشارك."));
     CHECK(in(why.decided, "en") ==
@@ -135,11 +135,11 @@ TEST_CASE("scores are explained") {
     };
     const auto why = cast(hall(R"({"method":"score","params":{"min":0,"max":10}})"));
     CHECK(in(why.how, "en") ==
-        "Each person may rate each option from 0 to 10; skipped options are not affected. Options are ordered by the mean (average) of their ratings.");
+        "Each person may rate each option from 0 to 10; skipped options are not affected. Each option’s score is the mean (average) of its ratings.");
     CHECK(in(why.how, "fr") ==
-        "Chaque personne peut noter chaque option de 0 à 10~; les notes manquantes sont ignorées. Les options sont classées selon la moyenne de leurs notes.");
+        "Chaque personne peut noter chaque option de 0 à 10~; les notes manquantes sont ignorées. Le score de chaque option est la moyenne de ses notes.");
     CHECK(in(why.how, "ar") ==
-        "لكل مصوّت أن يقيّم كل خيار من 0 إلى 10؛ ولا يتأثر الخيار بمن لم يقيّمه. ترتيب الخيارات حسب متوسط تقييماتها.");
+        "لكل مصوّت أن يقيّم كل خيار من 0 إلى 10؛ ولا يتأثر الخيار بمن لم يقيّمه. درجة كل خيار هي متوسط تقييماته.");
     CHECK(in(why.decided, "en") == "“Laboratory” comes first with a mean of 8.33 from 3 ratings.");
     CHECK(in(why.decided, "fr") == "«~Laboratoire~» arrive en tête avec une moyenne de 8,33 pour 3 notes.");
     CHECK(in(why.decided, "ar") == "في المرتبة الأولى «المختبر»: المتوسط 8.33 من 3 تقييمات.");
@@ -152,7 +152,7 @@ TEST_CASE("scores are explained") {
     CHECK(
         in(median.how, "en")
             .ends_with(
-                "Options are ordered by the median: half of the ratings are at or above it, half at or below. An option needs at least 3 ratings to be ranked."));
+                "Each option’s score is the median: half of the ratings are at or above it, half at or below. An option needs at least 3 ratings to be ranked."));
     CHECK(in(median.how, "ar").ends_with("يلزم الخيار 3 تقييمات على الأقل ليدخل الترتيب."));
     CHECK(in(median.decided, "en") == "“Laboratory” comes first with a median of 8 from 3 ratings.");
     CHECK(median.margin.empty());

@@ -66,8 +66,10 @@ function expectedOf({ method, options, params, decides }, ballots, { chosen, cou
     listed = entries.map((entry, at) => ({ ...entry, id: ids[at], name: options[at].text.en, role: 'option' })),
     sorted = [...listed].sort((a, b) => byMerit(a, b) || (b.among_equals ?? 0) - (a.among_equals ?? 0));
   const rankOf = (row) => 1 + sorted.filter((other) => byMerit(row, other) > 0).length;
-  // Questions are upvoted in order to rank them.
-  const poll_rows = method === 'qa_upvotes' ? sorted.map((row) => ({ ...row, rank: rankOf(row) })) : listed;
+  // Questions are upvoted, and options are put in order, in order to rank them.
+  const poll_rows = ['qa_upvotes', 'borda'].includes(method)
+    ? sorted.map((row) => ({ ...row, rank: rankOf(row) }))
+    : listed;
   if (!decides) return { purpose, verdict: 'none', chart, unit, rows: poll_rows };
 
   const leaders = winners ?? sorted.filter((row) => rankOf(row) === 1).map(({ id }) => id),

@@ -25,7 +25,15 @@ export async function editsItem(desk, id) {
 export async function choosesInAddMenu(desk, act) {
   await entersMode(desk, 'prepare');
   await desk.click('[data-act="add"]');
-  await desk.click(`.thumbs [data-act="${act}"]`);
+  const button = `.thumbs [data-act="${act}"]`;
+  if (
+    await desk.page.eval(
+      (where) => !!document.querySelector(where)?.closest('details:not([open]):has(> [data-act="more-methods"])'),
+      button,
+    )
+  )
+    await desk.click('[data-act="more-methods"]');
+  await desk.click(button);
 }
 
 /** @param {string} kind a common method, "slide", "swot" or "questions" @returns {Promise<string>} the new draft's id */
