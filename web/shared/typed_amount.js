@@ -144,6 +144,22 @@ export function readingsOf(typed, thousands, money = '') {
   return is_clear ? [as_thousands] : [as_thousands, as_fraction];
 }
 
+/** By a sign such as $ or a code such as USD. @param {string} typed @param {string} money the vote's, which may be any text */
+function namesOtherCurrency(typed, money) {
+  if (!/^[a-z]{3}$/iu.test(money)) return false;
+  const own =
+    `${money} ${new Intl.NumberFormat('en', { style: 'currency', currency: money, currencyDisplay: 'narrowSymbol' }).format(0)}`.toLowerCase();
+  return (
+    typed
+      .toLowerCase()
+      .replace('nis', 'ils')
+      .match(/\p{Sc}|[a-z]+/gu) ?? []
+  ).some(
+    (token) =>
+      (/\p{Sc}/u.test(token) || CODES.split(' ').includes(token)) && !own.replace('nis', 'ils ₪').includes(token),
+  );
+}
+
 /**
  * For the fields that take a whole amount.
  * @param {import('./i18n.js').I18n} i18n @param {string} typed @param {string | undefined} money @param {string} refusal if it is none
@@ -154,11 +170,11 @@ export function typedAmount(i18n, typed, money, refusal) {
     [amount = '', other] = readingsOf(typed, separator, money),
     none = { amount: '', understood: '', problem: '' };
   if (typed.trim() === '') return none;
-  if (other !== undefined)
-    return {
-      ...none,
-      problem: i18n.t('amount_which', { a: amount, b: other }) + (isAmount(other) ? '' : ` ${refusal}`),
-    };
+  if (amount !== '' && money && namesOtherCurrency(typed, money))
+    return { ...none, problem: i18n.t('amount_currency', { money }) };
+  if (other !== undefined && isAmount(other))
+    return { ...none, problem: i18n.t('amount_which', { a: amount, b: other }) };
+  if (other !== undefined) return { ...none, problem: `${i18n.t('amount_if', { a: amount })} ${refusal}` };
   if (!isAmount(amount)) return { ...none, problem: refusal };
   return { ...none, amount, understood: `= ${withCurrency(i18n.number(Number(amount)), { money })}` };
 }

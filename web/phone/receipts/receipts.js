@@ -2,6 +2,7 @@
 // beside it that the wall shows when a round is closed, and under it all that was compared, for the curious.
 
 import { el, keyed, setAttr, setShown, setText, setWords } from '../../shared/dom.js';
+import { showsCheckCode } from '../../shared/purpose.js';
 import { checkOf, createCode, setSign, signElement } from '../parts.js';
 import { missedOf, standingIn } from '../results/ballot_status.js';
 import { createChanged } from './changed.js';
@@ -173,7 +174,7 @@ function createCard(i18n) {
       setText(official, i18n.t('proof_official_round', { n: known?.stands ?? 0 }));
       setShown(official, !!known?.stands && known.stands !== its_round);
       receipt.update(i18n, code);
-      check.update(i18n, known && checkOf(known, its_round));
+      check.update(i18n, known && checkOf(known, its_round), !known || showsCheckCode(known));
       setText(summary, i18n.t('proof_details'));
       setShown(more, !!outcome && name !== 'unasked');
       if (!outcome) return;

@@ -29,8 +29,20 @@ test('a fraction or a negative number is no whole amount', () => {
 
 test('a number with two readings is asked about', () => {
   for (const given of [['1500.000'], ['12.500'], ['12,500', 'fr'], ['12.500', 'de', 'JOD'], ['12,500', 'en', 'TND']])
-    assert.match(read(...given), /^amount_which/, String(given));
+    assert.match(read(...given), /^amount_(which|if)/, String(given));
 });
+
+test('an amount in another currency is refused', () =>
+  assert.deepEqual(
+    [
+      ['$5000', 'JOD'],
+      ['5000 usd', 'JOD'],
+      ['$5000', 'USD'],
+      ['5000 ₪', 'ILS'],
+      ['5000 NIS', 'ILS'],
+    ].map(([typed, money]) => read(typed, 'en', money)),
+    ['amount_currency', 'amount_currency', '5000', '5000', '5000'],
+  ));
 
 test('what CLDR writes in each language is read back as the same value, or asked about', () => {
   for (const lang of [...Object.keys(LANGUAGES), 'ar-EG', 'ar-TN', 'de-CH', 'pt-PT'])
