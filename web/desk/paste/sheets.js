@@ -38,8 +38,9 @@ export function readSheets(all, lang) {
   if (form) return { text: outlineText(linesOf(form)), unclear: [] };
   const sheets = all.filter(({ hidden }) => !hidden).map(visiblePart),
     filled = (/** @type {PlainSheet} */ { name, rows }) => ({ name, rows: rows.filter((row) => row.some(Boolean)) }),
-    // A single column is a list, and is read like any text.
-    known = sheets.filter((sheet) => sheet.rows[0]?.length === 1 || isKnownTable(filled(sheet).rows));
+    // A single column is read like any text, unless it only accompanies other sheets.
+    has_only_lists = sheets.every(({ rows }) => (rows[0]?.length ?? 0) <= 1),
+    known = sheets.filter((sheet) => has_only_lists || (sheet.rows[0]?.length > 1 && isKnownTable(filled(sheet).rows)));
   return {
     text: outlineText(
       known.flatMap(({ name, rows }) => [...(sheets.length > 1 ? [`# ${name}`] : []), ...linesOf(rows)]),
@@ -64,10 +65,14 @@ export function suggestedLayout(rows) {
   const questionsIn = (/** @type {number} */ at) => rows.filter((row) => isQuestion(row[at])).length,
     named = rows[top].findIndex(isQuestionLabel),
     question = named >= 0 ? named : [...columns].sort((a, b) => questionsIn(b) - questionsIn(a))[0];
-  return { header: asked.length > 0 ? top - 1 : top, question, columns: columns.filter((at) => at > question) };
+  return {
+    header: rows.slice(0, top + 1).some((row) => isQuestion(row[question])) ? -1 : top,
+    question,
+    columns: columns.filter((at) => at > question),
+  };
 }
 
-/** @param {string[][]} rows @param {Layout} layout @returns {string} a table with headings that the reader knows */
+/** @param {string[][]} rows @param {Layout} layout @returns {string} a table with headings that the reader knows. It lists the rows above them as left out */
 export function textOfLayout(rows, { header, question, columns }) {
   const body = rows.slice(header + 1);
   /** @param {number} at */
@@ -89,5 +94,11 @@ export function textOfLayout(rows, { header, question, columns }) {
         : body.map((row) => [row[question], ...options.map((at) => row[at])]);
   const width = questions.reduce((most, row) => Math.max(most, row.length), 3),
     headings = Array.from({ length: width }, (_, at) => (at === 0 ? 'Question' : `Option ${at}`));
-  return outlineText(linesOf([headings, ...questions.map((row) => headings.map((_, at) => row[at] ?? ''))]));
+  return outlineText(
+    linesOf([
+      ...rows.slice(0, Math.max(0, header)),
+      headings,
+      ...questions.map((row) => headings.map((_, at) => row[at] ?? '')),
+    ]),
+  );
 }

@@ -67,7 +67,7 @@ test('the rules of each method, and what is wrong with them', () => {
       title: 'Q',
       method: 'words',
       role: 'poll',
-      params: { max_words: 3 },
+      params: { max_words: 3, merge_ta_marbuta: true },
       results: 'live',
       batch: 1,
       secrecy: 'pseudonymous',

@@ -5,7 +5,8 @@ import { test } from 'node:test';
 
 import { strFromU8, unzipSync } from 'fflate';
 
-import { readSpreadsheet, writeSpreadsheet } from '../../desk/files/spreadsheets.js';
+import { readTable } from '../../desk/files/read_document.js';
+import { writeSpreadsheet } from '../../desk/files/spreadsheets.js';
 import { commandsFor, problemOf } from '../../desk/translations/edits.js';
 import { printedRows, wordingOf } from '../../desk/translations/printed.js';
 import { changesIn, headingOf, idOf } from '../../desk/translations/sheet.js';
@@ -107,7 +108,7 @@ test('texts stay text in the spreadsheet, and an untouched one changes nothing',
     ),
     cells = strFromU8(unzipSync(new Uint8Array(await file.arrayBuffer()))['xl/worksheets/sheet1.xml']);
   assert.doesNotMatch(cells, /<f>|<c (?![^>]*t="s")[^>/]*>/);
-  const [{ rows }] = (await readSpreadsheet(file)).sheets;
+  const [{ rows }] = (await readTable(file, { keeps_lines: true })).sheets;
   assert.deepEqual(
     rows.slice(3).map(([, ar, en]) => ar || en),
     texts,
@@ -119,7 +120,7 @@ test('a returned file may be sorted, rearranged or saved as CSV', async () => {
   const state = stateOf([vote('v')]),
     [head, ...body] = sheetOf(printedRows(state)).map((row, at) => (at > 1 ? row.with(2, `Text; "${at}"`) : row));
   const moved = [['Sample title'], [], ...[head, ...body.reverse()].map((row) => ['', ...[...row].reverse()])],
-    csv = await readSpreadsheet(new File([`\ufeff${csvOf([head, ...body], ';')}`], 'a.csv'));
+    csv = await readTable(new File([`\ufeff${csvOf([head, ...body], ';')}`], 'a.csv'), { keeps_lines: true });
   for (const sheet of [moved, csv.sheets[0].rows])
     assert.deepEqual(summary(sheet, state), ['v/options/a/text en Text; "3"', 'v/title en Text; "2"']);
   assert.equal(changesIn([[['Name'], ['x']]], printedRows(state), languages), null);
