@@ -90,6 +90,8 @@ public:
         const vote_round* official = it_.standing();
         if (is_closed() && official != nullptr && official != &round_)
             add(kinds::unofficial, {{"n", std::uint64_t{official->number}}});
+        if (is_closed() && round_.could_vote && round_.could_vote->cut_off > 0)
+            add(kinds::cut_off, {{"n", round_.could_vote->cut_off}});
         if (!round_.has_ballots()) return std::move(list_);
         if (is_closed()) add_turnout();
         add_wordings();
@@ -145,8 +147,6 @@ private:
             add(kinds::more_than_cards, {{"a", cast.ballots}, {"b", round_.cards_present}});
         if (round_.had_cards_changed && vote_.entitled.quorum && cast.basis == turnout_basis::cards)
             add(kinds::cards_changed);
-        if (round_.could_vote && round_.could_vote->cut_off > 0)
-            add(kinds::cut_off, {{"n", round_.could_vote->cut_off}});
     }
 
     // The room is not sent earlier wordings, which may have been changed because they gave offence.

@@ -5,13 +5,14 @@ const needsRules = (languages) => languages.some((lang) => lang !== 'ar' && lang
 
 /**
  * @template {Record<string, any>} Vote
- * @param {Vote} vote as in an agenda file @param {readonly string[]} languages of the workshop @returns {Vote}
+ * @param {Vote} vote as in an agenda file @param {readonly string[]} languages of the workshop
+ * @param {boolean} [merge_ta_marbuta] @returns {Vote}
  */
-export function withWordLanguages(vote, languages) {
+export function withWordLanguages(vote, languages, merge_ta_marbuta = languages.includes('ar')) {
   if (vote.method !== 'words') return vote;
   const rules = {
     ...((needsRules(languages) || vote.params?.languages) && { languages: [...languages] }),
-    ...(languages.includes('ar') && { merge_ta_marbuta: true }),
+    ...(merge_ta_marbuta && { merge_ta_marbuta }),
   };
   return Object.keys(rules).length > 0 ? { ...vote, params: { ...vote.params, ...rules } } : vote;
 }

@@ -197,8 +197,11 @@ export function build(draft) {
     ...(is_vote ? voteFields({ ...draft, value }, wrong) : slideFields(value, wrong)),
   });
   // Editing a saved vote does not change how its responses are counted.
-  const word_languages = draft.opened?.method === 'words' ? (draft.opened.params?.languages ?? []) : all;
-  const result = { what: markOutdated(draft.origin, withWordLanguages(what, word_languages), all), wrong };
+  const saved = draft.opened?.method === 'words' ? (draft.opened.params ?? {}) : undefined,
+    counted = saved
+      ? withWordLanguages(what, saved.languages ?? [], saved.merge_ta_marbuta === true)
+      : withWordLanguages(what, all);
+  const result = { what: markOutdated(draft.origin, counted, all), wrong };
   built.set(draft, result);
   return result;
 }
