@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { xlsxOf } from '../../web/test/unit/spreadsheets.js';
 import { docxOf, paragraph } from '../../web/test/unit/word_files.js';
 import { violations } from './room/axe.mjs';
 import {
@@ -80,6 +81,29 @@ inEachEngine(
       );
       await desk.click('[data-act="undo"]');
       await seesCount(desk, '.thumb', 1);
+    });
+
+    test('a sheet without known headings is asked about, and only the ticked columns become options', async (t) => {
+      const { running, desk } = await open(t, agendaOf(poll)),
+        rows = [
+          ['No.', 'Wording', 'Red', 'Blue', 'Seconds'],
+          ['1', 'أي يوم أنسب؟', 'الأحد', 'الخميس', '20'],
+        ];
+      await choosesInAddMenu(desk, 'paste-agenda');
+      await desk.page.raw.setInputFiles('[data-field="agenda-file"]', {
+        name: 'a.xlsx',
+        mimeType: 'application/zip',
+        buffer: Buffer.from(xlsxOf({ Quiz: rows })),
+      });
+      await seesCount(desk, '[data-part="sheet-question"] tbody tr', 2);
+      assert.deepEqual(await violations(desk.page), []);
+      await desk.page.raw.locator('[data-part="sheet-question"] thead input').last().click();
+      await desk.click('[data-act="sheet-read"]');
+      await seesCount(desk, '[data-pasted]', 1);
+      await desk.click('[data-act="paste-agenda-sure"]');
+      await seesCount(desk, 'dialog[open]', 0);
+      const { title, options } = (await saved(running)).items.at(-1);
+      assert.deepEqual([title, options.map(({ text }) => text)], ['أي يوم أنسب؟', ['الأحد', 'الخميس']]);
     });
 
     test('a Word file and the clipboard’s HTML are read, and their items split and joined', async (t) => {
