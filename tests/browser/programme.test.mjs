@@ -96,9 +96,9 @@ async function runWorkshop(t, desk, running) {
     tables.map((table, at) => ({ table, after: 0, sheets: sheets[at] })),
   );
   await desk.closes();
+  const check = await desk.sees('the check code', () => document.querySelector('.check-code .code')?.textContent);
   await desk.presses('show-plan');
   await desk.sees('the plan is shown', () => !!document.querySelector('[data-act="show-plan"][aria-pressed="true"]'));
-  const check = await desk.page.eval(() => document.querySelector('.check-code .code').textContent);
   return { group_work: item, projects: tables.map((table) => `[data-project="${table}-1"]`), check };
 }
 

@@ -16,7 +16,7 @@ inEachEngine('the sample workshop', (place) => {
     ['en', false],
     ['ar', true],
   ])
-    test(`reaches its plan within 25 presses of Space, ${merges ? 'with' : 'without'} merging (${lang})`, async (t) => {
+    test(`reaches its plan within 25 presses of Space, merging by ${merges ? 'mouse' : 'Space'} (${lang})`, async (t) => {
       const running = await server(t, null),
         context = await place.context(t),
         desk = await openStartPage(context, running, lang);
@@ -33,7 +33,7 @@ inEachEngine('the sample workshop', (place) => {
       });
       assert.ok(presses <= 25, `${presses} presses`);
       const { items } = JSON.parse(await running.read('agenda.json?as=repeat'));
-      assert.equal(items.find(({ id }) => id === 'sample-priorities').options.length, merges ? 10 : 12);
+      assert.equal(items.find(({ id }) => id === 'sample-priorities').options.length, 10);
       const plan = htmlText(await running.get(`/plan/${code}?lang=${lang}`)).replace(/\p{Cf}/gu, '');
       for (const { projects = [] } of TOPICS)
         for (const { what } of projects) assert.ok(plan.includes(what[lang]), what[lang]);

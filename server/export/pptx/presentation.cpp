@@ -203,7 +203,8 @@ private:
                 const std::string gap = &row.front().rank == &rank ? "" : "\u2003";
                 paragraphs += run(gap + ooxml::embedded_text(isolated(words[rank].text), is_rtl_),
                                   size_of(points) + R"( b="1")", colours.at(rank % colours.size())) +
-                    run(mark + "\u00a0" + words[rank].count_text + mark, size_of(pptx::cloud_count_points), "55606B");
+                    run(fmt::format("{0}\u00a0{1}{0}", mark, words[rank].count_text), size_of(pptx::cloud_count_points),
+                        "55606B");
             }
             paragraphs += "</a:p>";
         }
