@@ -100,13 +100,13 @@ inEachEngine(
       const phone = await writer(t, place, running);
       for (let question = 0; question < 5; question++) await phone.presses('next');
       await asks(phone, 'amount');
-      await phone.page.type('[data-field="amount"]', '٣٥ ألف');
+      await phone.page.type('[data-field="amount"]', '٣٥ تقريبًا');
       await phone.sees(
         'it is not called saved',
         () => document.querySelector('.writing [data-left]').textContent === '',
       );
       await phone.presses('next');
-      await phone.sees('the field keeps the text', () => document.activeElement.value === '٣٥ ألف');
+      await phone.sees('the field keeps the text', () => document.activeElement.value === '٣٥ تقريبًا');
       await phone.page.raw.fill('[data-field="amount"]', '');
       await phone.page.type('[data-field="amount"]', '٣٥,٠٠٠');
       await has(running, { cost: '35000' });

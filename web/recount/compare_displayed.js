@@ -78,10 +78,11 @@ const voteDifferences = (item, vote) =>
 function roundDifferences(round, listed, { record, tally }) {
   const idsOf = (/** @type {Members} */ { groups = [] }) =>
       groups.map((/** @type {Members} */ one) => [one.id, one.merged]),
-    // An open page keeps the grouping that a round had when it was sent. That grouping is recounted.
+    // An open page keeps the grouping that a round had when it was sent. That grouping is recounted,
+    // but the results route has no explanation of it.
     is_regrouped = mismatches(idsOf(listed), idsOf(tally)).length > 0,
     in_tally = ['voters', 'result', 'sheet', 'groups', 'explained'],
-    exempt = is_regrouped ? ['result', 'sheet', 'groups'] : [],
+    exempt = is_regrouped ? ['result', 'sheet', 'groups', 'explained'] : [],
     of_tally = Object.fromEntries([...in_tally, 'round', 'ballots', 'channels'].map((name) => [name, listed[name]]));
   return [
     ...differencesOf(
