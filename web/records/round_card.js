@@ -131,7 +131,7 @@ export function createRoundCard(i18n, files, chart) {
           ],
       group_work,
       // A poll shows its code once the reader verifies.
-      showsCheckCode(item) || group_work || check.status !== 'none',
+      showsCheckCode(item) || check.status !== 'none',
     );
     const counted = (result?.turnout.counted ?? 0) > 0;
     const coming = state_of === 'closed' && !!tally?.short;

@@ -9,7 +9,8 @@ import { itemsInOrder } from './store.js';
 export const purposeOf = ({ decides, in_favour }) => (!decides ? 'poll' : in_favour ? 'motion' : 'selection');
 
 /** An anonymous poll has its check code only where a log is verified. @param {Vote & {secrecy?: string}} vote */
-export const showsCheckCode = ({ decides, secrecy }) => !!decides || secrecy === 'secret' || secrecy === 'named';
+export const showsCheckCode = ({ decides, method, secrecy }) =>
+  !!decides || method === 'sheets' || secrecy === 'secret' || secrecy === 'named';
 
 /** The recorded role, or the one that the server assumes. @param {import('./wire.js').Item} item */
 export const roleOf = ({ role, assumed_role }) => role ?? assumed_role;
