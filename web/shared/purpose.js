@@ -8,7 +8,7 @@ import { itemsInOrder } from './store.js';
 /** @param {Vote} vote @returns {Purpose} */
 export const purposeOf = ({ decides, in_favour }) => (!decides ? 'poll' : in_favour ? 'motion' : 'selection');
 
-/** An anonymous poll has its check code only where a log is verified. @param {Vote & {secrecy?: string}} vote */
+/** An anonymous poll has its check code only where a log is verified. @param {Vote & {method?: string, secrecy?: string}} vote */
 export const showsCheckCode = ({ decides, method, secrecy }) =>
   !!decides || method === 'sheets' || secrecy === 'secret' || secrecy === 'named';
 

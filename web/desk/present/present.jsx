@@ -32,7 +32,8 @@ const FIELDS = /** @type {(keyof typeof QUARTERS)[]} */ (Object.keys(QUARTERS));
 function needsCentre({ state, ui }, item) {
   if (isSurvey(state) || isCarrying(state, ui) || (ui.selected !== null && item.id !== state.stage.item)) return true;
   if (ui.details) return true;
-  if (state.stage.view === 'plan') return false;
+  // Projects can be corrected while the plan is shown.
+  if (state.stage.view === 'plan' && !isByTables(item)) return false;
   if (item.kind !== 'vote' || item.status === 'waiting') return false;
   if (ui.round !== null || (ui.counting && takesHands(item))) return true;
   const is_hidden = !item.revealed && !isSealed(item) && (tallyOf(state, item.id)?.ballots ?? 0) > 0;
