@@ -16,7 +16,7 @@ import { oneLine } from '../editor/revision.js';
 import { linesIn } from '../paste/cells.js';
 import { isSurvey } from '../survey/survey.js';
 import { Cached } from './cached.jsx';
-import { build, kindOfDraft, pickIn, withValue } from './item_draft.js';
+import { build, kindOfDraft, pickIn, rulesOf, withValue } from './item_draft.js';
 import { COMMON_TYPES, typeName } from './kinds.jsx';
 import { isWholeVote, pasteOptions, withQuestionType } from './paste_options.js';
 import { PurposeField } from './purpose_field.jsx';
@@ -194,6 +194,23 @@ function TimerSetting({ draft }) {
   );
 }
 
+/** Switches between the two question types of written responses. @param {Props} props */
+function DisplayField({ draft }) {
+  const { t, i18n, edit } = useDraft(draft),
+    { state } = useDesk(),
+    typeOf = (/** @type {string} */ as) => questionType({ method: draft.method, as: as === 'cards' ? as : undefined });
+  return (
+    <Choice
+      label={t('as_is')}
+      act="as-"
+      labelOf={(as) => typeName(i18n, typeOf(as))}
+      values={['cloud', 'cards']}
+      value={draft.value.as ?? 'cloud'}
+      onChange={(as) => edit((now) => withQuestionType(now, typeOf(as), isSurvey(state)), 'method')}
+    />
+  );
+}
+
 /** @param {Props & {name: 'rules' | 'counting', fields: import('../editor/catalogue.js').Field[]}} props */
 function RuleSettings({ draft, name, fields }) {
   const { t, i18n } = useDraft(draft);
@@ -280,6 +297,7 @@ function Settings({ draft }) {
       {kind.fields.map(
         (field) => !folded.includes(field) && <RuleField key={`${method}/${field.name}`} draft={draft} field={field} />,
       )}
+      {!has_options && !rulesOf(draft).categories?.length && <DisplayField draft={draft} />}
       <ChartField method={method} chart={value.chart} onChange={(chart) => set({ chart })} />
       <div>
         {is_live && <ResultsSetting draft={draft} is_weighted={is_weighted} />}
