@@ -64,6 +64,10 @@ std::string form_part_of(const json& vote) {
     return needs_slider(params) ? "scores-long" : "scores-short";
 }
 
+std::string links_part_of(const json& vote) {
+    return vote.value("note", json()).dump().find("://") == std::string::npos ? "" : "links";
+}
+
 // A block ends after `first` bytes, so that those are coded by their own frequencies.
 std::string gzipped(std::string_view text, std::size_t first) {
     constexpr int window_with_gzip_head = 15 + 16;
@@ -97,7 +101,7 @@ net::page first_pages::page(const core::visible_workshop& of, entry_number last_
         std::string inside = boost::replace_all_copy(state.dump(), "<", "\\u003c");  // no text ends the element
         last.scripts = bare.script_hash;
         for (const json& vote : state["items"])
-            for (const std::string& name : {form_part_of(vote), vote.value("secrecy", "")})
+            for (const std::string& name : {form_part_of(vote), vote.value("secrecy", ""), links_part_of(vote)})
                 if (const net::page* part = net::find_page("first/" + name + "-" + lang)) {
                     inside.append(script_end).append("<script>").append(part->plain);
                     last.scripts.append(" ").append(part->script_hash);

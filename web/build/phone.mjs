@@ -29,6 +29,7 @@ const papers = {
   dots: ['kinds/points/dots.js', 'controls/stepper.css', 'phone/points'],
   secret: ['secrecy/secrecy.js', 'secrecy/secrecy.css', 'phone/secrecy'],
   named: ['secrecy/secrecy.js', 'secrecy/secrecy.css', 'phone/secrecy'],
+  links: ['links/early.js', 'links/links.css'],
   ...Object.fromEntries(
     [
       'budget',
@@ -50,6 +51,9 @@ const papers = {
     }),
   ),
 };
+
+/** What the parts that are no ballot forms export, by their folder. */
+const otherParts = { secrecy: 'createSecrecy', links: 'decorate' };
 
 /** The modules of kinds, one folder each, and those that no vote needs: name and first file. */
 function entriesOf(web) {
@@ -169,7 +173,8 @@ export async function phoneFiles(web) {
     modules.set(name, await part(contents, second.files, 'esm'));
   }
   for (const [name, [script, sheet, own = 'phone']] of Object.entries(papers)) {
-    const [as, gives] = script.startsWith('secrecy') ? ['secrecy', 'createSecrecy'] : [name.split('-')[0], 'kindOf'];
+    const [folder] = script.split('/'),
+      [as, gives] = folder in otherParts ? [folder, otherParts[folder]] : [name.split('-')[0], 'kindOf'];
     const contents = `import { ${gives} } from ${text(web, at(script))}; import { words } from '#words/core+phone+${own}';
       give({ ${gives}, words, css: ${JSON.stringify(await styleOf(at(sheet)))} });`;
     early.set(name, { as, ...(await part(contents, first.files, 'esm')) });

@@ -5,7 +5,7 @@ import { el } from '../../shared/dom.js';
 /** Punctuation at the end belongs to the sentence, unless it closes a bracket of the address. */
 const ADDRESS = /(https?:\/\/(?:[^\s<>"()\p{Cf}]|\([^\s()]*\))*(?:[\p{L}\p{N}/=#_]|\([^\s()]*\)))/iu;
 
-/** @type {import('../extras.js').Extra['decorate']} */
+/** @param {HTMLElement} main */
 export function decorate(main) {
   for (const note of main.querySelectorAll('p.note')) {
     const parts = (note.textContent ?? '').split(ADDRESS);
