@@ -233,6 +233,28 @@ function combined(items) {
   return all;
 }
 
+/** "Q7" or "س٧", where the reader of lines has not taken it off. */
+const QUESTION_NUMBER = /^(?:Q|س)\s?\p{Nd}+[a-z]?\s+/u;
+
+/**
+ * In a guide that numbers its questions as "Q7", the sentences between them are for the interviewer.
+ * @param {PastedItem[]} items @returns {{items: PastedItem[], skipped: string[]}}
+ */
+function withoutInterviewerNotes(items) {
+  const numbered = items.filter(({ title }) => QUESTION_NUMBER.test(title));
+  if (numbered.length < 3 || 3 * numbered.length < 2 * items.length) return { items, skipped: [] };
+  /** @type {string[]} */
+  const skipped = [];
+  const kept = items.flatMap((item) => {
+    const title = item.title.replace(QUESTION_NUMBER, '');
+    if (item.kind !== 'words') return { ...item, title };
+    const is_note = title === item.title && !/[?؟]$/u.test(title);
+    skipped.push(...(is_note ? [title] : []), ...item.options);
+    return is_note ? [] : { ...item, title, options: [] };
+  });
+  return { items: kept, skipped };
+}
+
 /** @param {string} pasted @returns {{items: PastedItem[], skipped: string[]}} */
 export function readAgenda(pasted) {
   const { sections, skipped } = sectionsOf(pasted),
@@ -294,5 +316,6 @@ export function readAgenda(pasted) {
       };
     },
   );
-  return { items: combined(items), skipped: skipped.filter(Boolean) };
+  const read = withoutInterviewerNotes(combined(items));
+  return { items: read.items, skipped: [...skipped, ...read.skipped].filter(Boolean) };
 }

@@ -132,3 +132,22 @@ test('an item without options keeps its lines as a note, and a survey has no liv
   assert.equal(definitionOfPasted({ ...item, kind: 'plurality' }, 'x', false).results, 'live');
   assert.equal(definitionOfPasted({ ...item, kind: 'plurality' }, 'x', true).results, undefined);
 });
+
+test('leaves out the notes between the numbered questions of an interview guide, and lists them', () => {
+  const { items, skipped } = readAgenda(
+    lines(
+      '• Q1  What is your role?',
+      '• Ask the interviewee to choose one project.',
+      '• Q2  How did it begin?',
+      '• Q3  Please describe your process.',
+      '• Q4  Has it ever failed?',
+      'If so:',
+      '• Q5  Who noticed?',
+    ),
+  );
+  assert.deepEqual(
+    items.map(({ title }) => title),
+    ['What is your role?', 'How did it begin?', 'Please describe your process.', 'Has it ever failed?', 'Who noticed?'],
+  );
+  assert.match(skipped.join('|'), /Ask the interviewee.*If so/);
+});
