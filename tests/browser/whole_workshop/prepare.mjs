@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 
+import { xlsxOf } from '../../../web/test/unit/spreadsheets.js';
 import { call, create } from '../../support/http.mjs';
 import { addsVote, choosesInAddMenu, editsItem, removesItem, saves, thumbnailIds } from '../room/editor.mjs';
 import { Images } from '../room/images.mjs';
@@ -13,6 +14,19 @@ import { checkBeforeTheDay } from './before_the_day.mjs';
 import { staffLanguages } from './scenario.mjs';
 import { keepsSettings, settingsOf } from './settings.mjs';
 import { nameOf } from './texts.mjs';
+
+const UNCLEAR_SHEET = {
+  name: 'questions.xlsx',
+  mimeType: 'application/zip',
+  buffer: Buffer.from(
+    xlsxOf({
+      Sheet1: [
+        ['No.', 'Wording', 'Red', 'Blue'],
+        ['1', 'أي يوم أنسب؟', 'الأحد', 'الخميس'],
+      ],
+    }),
+  ),
+};
 
 // The dialogs say that a copy has a new code and new cards, and that a rehearsal is labelled and needs no cards.
 const NOT_IN_A_COPY = ['state.code', 'cards'];
@@ -73,6 +87,10 @@ async function editAgenda(workshop, desk) {
   }
   await workshop.screens.lookAt('console', desk.page, 'prepare');
   await choosesInAddMenu(desk, 'paste-agenda');
+  await desk.page.raw.setInputFiles('[data-field="agenda-file"]', UNCLEAR_SHEET);
+  await desk.sees('the sheet is asked about', () => !!document.querySelector('[data-part="sheet-question"]'));
+  await workshop.screens.lookAt('console', desk.page, 'question about a sheet');
+  await desk.click('[data-act="sheet-read"]');
   await desk.page.raw.fill('[data-field="agenda"]', QUESTIONNAIRE);
   await workshop.screens.lookAt('console', desk.page, 'paste an agenda');
   await savesDialog(desk, 'paste-agenda-sure');
