@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { NOT_DISPLAYED } from '../../web/recount/compare_displayed.js';
 import { METHODS } from '../../web/recount/method_table.js';
 import { agendaOf, poll } from '../support/agenda.mjs';
 import { connect, newId } from '../support/client.mjs';
@@ -104,6 +105,45 @@ function alterSocket() {
   });
 }
 
+/** Runs before the page: every member of the socket's welcome that verification exempts gets another value. */
+function alterExemptMembers(exempt) {
+  const { get } = Object.getOwnPropertyDescriptor(MessageEvent.prototype, 'data');
+  // These decide whether the page stores a tally at all, and verification compares what it has stored.
+  const envelope = ['type', 'item', 'whole', 'since'];
+  const other = (value) =>
+    ({ boolean: !value, number: value + 7, object: value && Array.isArray(value) ? [] : {} })[typeof value] ??
+    'changed';
+  const alter = (members, names) =>
+    names.filter((name) => !envelope.includes(name)).forEach((name) => (members[name] = other(members[name])));
+  Object.defineProperty(MessageEvent.prototype, 'data', {
+    get() {
+      const data = get.call(this),
+        message = typeof data === 'string' && data.startsWith('{') ? JSON.parse(data) : {};
+      if (message.type !== 'welcome') return data;
+      for (const vote of message.workshop.items) {
+        alter(vote, exempt.vote);
+        vote.options.forEach((option) => alter(option, exempt.option));
+        vote.rounds.forEach((record) => alter(record, exempt.record));
+      }
+      message.tallies.forEach((tally) => alter(tally, exempt.tally));
+      window.altered = message.tallies.length;
+      return JSON.stringify(message);
+    },
+  });
+}
+
+async function readsTheSameWithExemptMembersChanged(records) {
+  const read = async () => {
+    await records.page.raw.reload();
+    await records.seesRounds(votes.length);
+    return records.page.eval(() => [...document.querySelectorAll('[data-item]')].map((card) => card.textContent));
+  };
+  const honest = await read();
+  await records.page.raw.addInitScript(alterExemptMembers, NOT_DISPLAYED);
+  assert.deepEqual(await read(), honest);
+  assert.equal(await records.page.eval(() => window.altered), votes.length);
+}
+
 inEachEngine(
   'Verify now',
   (place) =>
@@ -124,6 +164,7 @@ inEachEngine(
           assert.deepEqual([...new Set(lines.map((line) => /^Vote by (\w+)\./.exec(line)[1]))], ids, kind);
           for (const line of lines) assert.doesNotMatch(line, /differs_|undefined|\[object|\{"say"/);
         }
+      await readsTheSameWithExemptMembersChanged(records);
     }),
   few('chromium'),
 );

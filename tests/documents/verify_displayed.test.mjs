@@ -49,7 +49,7 @@ function isExempt([part, ...rest]) {
   if (part === 'rounds') return rest.length < 3 || rest[1] === 'invented' || NOT_DISPLAYED[rest[1]].includes(rest[2]);
   if (part !== 'vote' || rest.length === 0) return true;
   if (rest[0] === 'options' && NOT_DISPLAYED.option.includes(rest[2])) return true;
-  return rest[0] === 'form' ? NOT_DISPLAYED.form.includes(rest[1]) : NOT_DISPLAYED.vote.includes(rest[0]);
+  return NOT_DISPLAYED.vote.includes(rest[0]);
 }
 
 /** Of members that differ only in their position in a list, the first. */

@@ -1,6 +1,7 @@
 // Compares what a page displays with the log. Every member is compared unless NOT_DISPLAYED exempts it, so that a member which the
 // server gains later fails verification until it is compared or listed. Pure.
 
+import { chartLayoutOf } from './chart_layout.js';
 import { officialRound } from './commands.js';
 import { compareVote } from './compare.js';
 import { mismatches } from './differences.js';
@@ -29,8 +30,6 @@ export const NOT_DISPLAYED = {
   ),
   // For the ballot and the plan.
   option: names('detail answers objective image from'),
-  // How a ballot is filled in and a chart is laid out. The chart's figures are compared.
-  form: names('chart'),
   // For the console's controls.
   record: names('seen reopened edited hands voted_on opened'),
   // The message's envelope, and progress while a vote is open.
@@ -56,7 +55,7 @@ function expectedVote(item) {
     ...without(item.agenda, ['params', 'options']),
     ...{ kind: 'vote', title: item.title, options: item.options, secrecy: item.secrecy, runoff_of: item.runoff_of },
     params: item.own,
-    form: { ballot: ballotFormOf(item.method), result: form, unit, shares: has_shares },
+    form: { ballot: ballotFormOf(item.method), result: form, unit, shares: has_shares, chart: chartLayoutOf(item) },
     ...{ decides: decides(item), in_favour: item.approving, stands: officialRound(item)?.round },
     ...{ status: last.status, round: last.round, check: last.check, revealed: !!last.is_revealed },
   };
@@ -67,7 +66,6 @@ const voteDifferences = (item, vote) =>
   differencesOf(without(expectedVote(item), NOT_DISPLAYED.vote), {
     // The official round has a difference of its own kind.
     ...{ ...without(vote, NOT_DISPLAYED.vote), stands: officialRound(item)?.round },
-    form: without(vote.form ?? {}, NOT_DISPLAYED.form),
     options: (vote.options ?? []).map((/** @type {Members} */ option) => without(option, NOT_DISPLAYED.option)),
   });
 

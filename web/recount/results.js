@@ -1,6 +1,7 @@
 // The results that a replayed log gives, in the layout of the server's results route.
 
 import { attendanceOf, turnoutBases } from './attendance.js';
+import { HEAD_TO_HEAD_OPTIONS_MAX } from './chart_layout.js';
 import { officialRound } from './commands.js';
 import { decisionOf } from './decision.js';
 import { groupFigures, sheetOf } from './figures.js';
@@ -9,9 +10,6 @@ import { decides } from './method_table.js';
 import { applyCategories, mergedIn } from './responses.js';
 import { ballotsOf, channelsOf, countRound, shiftOf, total } from './round.js';
 import { isHidden } from './sealed.js';
-
-/** A vote with more options is shown without its head-to-head counts. */
-const HEAD_TO_HEAD_OPTIONS_MAX = 30;
 
 /** @typedef {import('./methods/count.js').Result} Result */
 /** @typedef {import('./replay.js').Item} Item */
