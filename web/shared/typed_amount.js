@@ -144,9 +144,33 @@ export function readingsOf(typed, thousands, money = '') {
   return is_clear ? [as_thousands] : [as_thousands, as_fraction];
 }
 
-/** By a sign such as $ or a code such as USD. @param {string} typed @param {string} money the vote's, which may be any text */
-function namesOtherCurrency(typed, money) {
+/** The words of a currency's name in our languages, such as "dollar". @param {string} currency its code */
+const wordsOfName = (currency) =>
+  LANGS.flatMap(
+    (lang) =>
+      new Intl.NumberFormat(lang, {
+        style: 'currency',
+        currency,
+        currencyDisplay: 'name',
+        maximumFractionDigits: 0,
+        minimumFractionDigits: 0,
+      })
+        .format(1)
+        .match(/\p{L}{4,}/gu) ?? [],
+  ).map(folded);
+
+/** @param {string} typed @param {string} money a currency's code */
+function hasOtherCurrencyWord(typed, money) {
+  const tokens = (typed.match(/[\p{L}\p{M}]{4,}/gu) ?? []).map(folded).filter((token) => CURRENCIES.has(token));
+  /** @param {string} token @param {string} currency */
+  const names = (token, currency) => wordsOfName(currency).some((word) => token.startsWith(word));
+  return tokens.some((token) => !names(token, money) && CODES.split(' ').some((code) => names(token, code)));
+}
+
+/** By a sign such as $, a code such as USD, or a word. @param {string} typed @param {string} money the vote's, which may be any text */
+export function namesOtherCurrency(typed, money) {
   if (!/^[a-z]{3}$/iu.test(money)) return false;
+  if (hasOtherCurrencyWord(typed, money.replace(/nis/iu, 'ils'))) return true;
   const own =
     `${money} ${new Intl.NumberFormat('en', { style: 'currency', currency: money, currencyDisplay: 'narrowSymbol' }).format(0)}`.toLowerCase();
   return (
@@ -160,14 +184,16 @@ function namesOtherCurrency(typed, money) {
   );
 }
 
+/** @param {import('./i18n.js').I18n} i18n */
+export const thousandsSignOf = (i18n) => westernDigits(i18n.number(10_000)).replace(/\d/gu, '').replace('\u066c', ',');
+
 /**
  * For the fields that take a whole amount.
  * @param {import('./i18n.js').I18n} i18n @param {string} typed @param {string | undefined} money @param {string} refusal if it is none
  * @returns {{amount: string, understood: string, problem: string}} each is '' if there is none
  */
 export function typedAmount(i18n, typed, money, refusal) {
-  const separator = westernDigits(i18n.number(10_000)).replace(/\d/gu, '').replace('\u066c', ','),
-    [amount = '', other] = readingsOf(typed, separator, money),
+  const [amount = '', other] = readingsOf(typed, thousandsSignOf(i18n), money),
     none = { amount: '', understood: '', problem: '' };
   if (typed.trim() === '') return none;
   if (amount !== '' && money && namesOtherCurrency(typed, money))

@@ -37,6 +37,7 @@ function PasteAgenda({ after }) {
   const desk = useDesk(),
     { t, i18n, state } = desk;
   const [text, setText] = useState(unfinished.get(desk)?.text ?? '');
+  const [left_over] = useState(text);
   const [file, setFile] = useState({ is_loading: false, problem: '' });
   const [unclear, setUnclear] = useState(/** @type {import('./sheets.js').PlainSheet[]} */ ([]));
   const reading = useRef(new AbortController());
@@ -84,6 +85,8 @@ function PasteAgenda({ after }) {
       const found = await contentOfDocument(i18n, chosen, signal),
         content =
           'sheets' in found ? readSheets(found.sheets, desk.editor.languages().all[0]) : { ...found, unclear: [] };
+      // A file replaces what was left from a cancelled import.
+      setText((old) => (old === left_over ? '' : old));
       setUnclear(content.unclear);
       append(content.text);
       if (content.text === '' && content.unclear.length === 0) throw new Error(t('unreadable_empty'));

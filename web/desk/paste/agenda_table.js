@@ -8,6 +8,9 @@ import { XLSFORM_KINDS } from './xlsform.js';
 /** @typedef {import('./agenda.js').Section} Section */
 /** @typedef {{sections: Section[], skipped: string[]}} Read */
 
+/** In a table of typed questions: the wording and the options tell the type. */
+export const UNTYPED = 'any';
+
 /** @param {string} cell */
 const oneLine = (cell) => cell.replace(/\n/gu, ' ');
 /** @param {string[]} row */
@@ -94,6 +97,8 @@ function readGrid(rows) {
   );
   const statements = rows.slice(Math.max(0, first)).filter(isStatement);
   if (first < 0 || 2 * statements.length < rows.length - first) return null;
+  // Questions with their options, and then one without any.
+  if (rows.slice(0, first).filter(([title = '']) => isQuestion(title)).length > 1) return null;
   // A question among others, whose options happen to be numbers.
   if (first === 0 && rows.some((row) => !isStatement(row) && row.some(isQuestion))) return null;
   // Subheadings begin in the column of the rows' numbers.
@@ -158,16 +163,14 @@ function byColumns(rows, titles) {
 
 /** The rows of an XLSForm's table: a question, its type, what cannot be used of it, and its options. @param {string[][]} rows @returns {Read} */
 function readTypedQuestions(rows) {
-  const known = rows.filter(([, type]) => XLSFORM_KINDS.has(type));
+  const isKnown = (/** @type {string[]} */ [, type]) => type === UNTYPED || XLSFORM_KINDS.has(type),
+    known = rows.filter(isKnown);
   return {
     sections: known.map(([title, type, , ...options]) => ({
       ...sectionOf('', options.filter(isFilled), { kind: XLSFORM_KINDS.get(type) }),
       head: cellLine(oneLine(title)),
     })),
-    skipped: [
-      ...rows.filter(([, type]) => !XLSFORM_KINDS.has(type)).map(rowText),
-      ...known.map((row) => oneLine(row[2] ?? '')),
-    ],
+    skipped: [...rows.filter((row) => !isKnown(row)).map(rowText), ...known.map((row) => oneLine(row[2] ?? ''))],
   };
 }
 

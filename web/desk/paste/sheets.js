@@ -2,7 +2,7 @@
 
 import { outlineText, tableLines } from '../files/outline.js';
 import { isQuestion, isQuestionLabel } from './agenda_marks.js';
-import { isKnownTable } from './agenda_table.js';
+import { UNTYPED, isKnownTable } from './agenda_table.js';
 import { xlsformTable } from './xlsform.js';
 
 /** @typedef {{name: string, rows: string[][]}} PlainSheet without hidden or empty rows and columns */
@@ -43,7 +43,7 @@ export function readSheets(all, lang) {
     known = sheets.filter((sheet) => has_only_lists || (sheet.rows[0]?.length > 1 && isKnownTable(filled(sheet).rows)));
   return {
     text: outlineText(
-      known.flatMap(({ name, rows }) => [...(sheets.length > 1 ? [`# ${name}`] : []), ...linesOf(rows)]),
+      known.flatMap(({ name, rows }) => [...(known.length > 1 ? [`# ${name}`] : []), ...linesOf(rows)]),
     ),
     unclear: sheets
       .filter((sheet) => !known.includes(sheet))
@@ -51,6 +51,16 @@ export function readSheets(all, lang) {
       .filter(({ rows }) => rows.length > 0),
   };
 }
+
+const TYPE_NAME =
+  /^(?:radio|checkbox(?:es)?|dropdown|select|single|multiple|short|long|text|paragraph|number|date|rating)\b/iu;
+
+/** The column that names each question's type, as form builders write it; -1 if there is none. @param {string[][]} rows */
+const typeColumn = (rows) =>
+  rows[0].findIndex(
+    (_, at) =>
+      rows.filter((row) => row[at].length < 20 && TYPE_NAME.test(row[at])).length > Math.max(1, 0.6 * rows.length),
+  );
 
 /** What the question about a sheet starts with. @param {string[][]} rows @returns {Layout} */
 export function suggestedLayout(rows) {
@@ -68,7 +78,7 @@ export function suggestedLayout(rows) {
   return {
     header: rows.slice(0, top + 1).some((row) => isQuestion(row[question])) ? -1 : top,
     question,
-    columns: columns.filter((at) => at > question),
+    columns: columns.filter((at) => at > question && at !== typeColumn(rows)),
   };
 }
 
@@ -88,12 +98,27 @@ export function textOfLayout(rows, { header, question, columns }) {
       : answers;
   }
   const options = columns.filter((at) => at !== question),
-    questions =
-      question === IN_HEADINGS
-        ? columns.map((at) => [rows[header]?.[at] ?? '', ...answersIn(at)])
-        : body.map((row) => [row[question], ...options.map((at) => row[at])]);
-  const width = questions.reduce((most, row) => Math.max(most, row.length), 3),
-    headings = Array.from({ length: width }, (_, at) => (at === 0 ? 'Question' : `Option ${at}`));
+    types = typeColumn(rows);
+  /** The user has said that these are questions, so one without options is a written one. @param {string} title @param {string[]} texts */
+  const typed = (title, texts, type = '') => {
+    const name = !texts.some(Boolean) ? 'text' : /^(?:checkbox|multiple$)/iu.test(type) ? 'select_multiple' : UNTYPED;
+    return [title, title ? name : '', '', ...texts];
+  };
+  const is_by_rows =
+      question !== IN_HEADINGS &&
+      body.every((row) => row[question]) &&
+      new Set(body.map((row) => row[question])).size === body.length,
+    has_types = question === IN_HEADINGS || is_by_rows;
+  const questions =
+    question === IN_HEADINGS
+      ? columns.map((at) => typed(rows[header]?.[at] ?? '', answersIn(at)))
+      : body.map((row) => {
+          const texts = options.map((at) => row[at]);
+          return is_by_rows ? typed(row[question], texts, row[types]) : [row[question], ...texts];
+        });
+  const width = questions.reduce((most, row) => Math.max(most, row.length), 4),
+    first = has_types ? ['Question', 'type', 'left out'] : ['Question'],
+    headings = Array.from({ length: width }, (_, at) => first[at] ?? `Option ${at}`);
   return outlineText(
     linesOf([
       ...rows.slice(0, Math.max(0, header)),

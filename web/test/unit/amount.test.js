@@ -37,11 +37,14 @@ test('an amount in another currency is refused', () =>
     [
       ['$5000', 'JOD'],
       ['5000 usd', 'JOD'],
+      ['5000 dollars', 'EUR'],
+      ['٥٠٠٠ دينار', 'EUR'],
+      ['5000 euros', 'EUR'],
       ['$5000', 'USD'],
       ['5000 ₪', 'ILS'],
       ['5000 NIS', 'ILS'],
     ].map(([typed, money]) => read(typed, 'en', money)),
-    ['amount_currency', 'amount_currency', '5000', '5000', '5000'],
+    [...Array(4).fill('amount_currency'), '5000', '5000', '5000', '5000'],
   ));
 
 test('what CLDR writes in each language is read back as the same value, or asked about', () => {

@@ -214,6 +214,31 @@ test('a sheet without known headings gives nothing until its layout is chosen', 
   ]);
 });
 
+test('questions without headings are asked about, and a column of types gives no options', () => {
+  const plain = [
+      ['Where?', 'Amman', 'Cairo'],
+      ['When?', 'May', 'June'],
+      ['What should we change?', '', ''],
+    ],
+    typed = [
+      ['Tell us about yourself', 'long', '', ''],
+      ['Your age?', 'radio', 'Young', 'Old'],
+      ['Which do you use?', 'checkbox', 'Bus', 'Car'],
+    ];
+  assert.equal(readSheets(sheetsOf({ One: plain }), 'en').text, '');
+  assert.deepEqual(
+    [plain, typed].map((rows) => read(textOfLayout(rows, suggestedLayout(rows)))),
+    [
+      ['plurality: Where? | Amman | Cairo', 'plurality: When? | May | June', 'words: What should we change?'],
+      [
+        'words: Tell us about yourself',
+        'plurality: Your age? | Young | Old',
+        'approval: Which do you use? | Bus | Car',
+      ],
+    ],
+  );
+});
+
 test('an XLSForm gives its plain questions in the language of the workshop, and lists the rest', () => {
   const form = sheetsOf({
     survey: [
