@@ -68,7 +68,8 @@ enum class item_role : std::uint8_t {
     election,
     priorities,  // its winners are the strategy's objectives
     projects,    // selects the plan's projects
-    funding      // a budget that has the last word on the plan's projects
+    funding,     // a budget that has the last word on the plan's projects
+    reasons      // for and against the options of another vote
 };
 
 // What the log ties a ballot to. `secret`: a pseudonym for this item, with no group and no finer time than the vote's
@@ -251,6 +252,8 @@ std::variant<agenda, agenda_problem> read_changed_agenda(const nlohmann::json& c
 // Tables in the hall vote, and no people: whoever sits there writes for all of them, under the table's name.
 bool is_by_tables(const item& vote);
 std::string voter_of_table(std::string_view table);
+
+bool asks_for_number(const item& vote);
 
 // Nobody can vote on it yet: its options are still to come.
 bool awaits_options(const item& vote);

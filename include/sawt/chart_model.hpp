@@ -15,7 +15,8 @@ enum class chart_kind : std::uint8_t {
     range,      // a value on a scale, with the middle half of the answers where there is room
     plane,      // the means on two axes
     terms,      // what participants wrote
-    none
+    none,
+    histogram  // how many answers fall into each range; its rows are those ranges
 };
 
 // The values at the start and the end of a bar's track. `from` is the larger one where less is better.

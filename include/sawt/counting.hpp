@@ -2,11 +2,8 @@
 // tallies, and turns tallies into a result. Rules are immutable and may be shared between threads; a tally belongs to
 // its owner.
 //
-// To add a method: write server/record/counting/NAME.cpp with a class derived from counting_rule and a `make_NAME`, put
-// a `tell_NAME` that says why a result is what it is into server/record/explain, and add the method's line to
-// server/record/counting/methods.inc. Its name goes into the books of words (web/words), and its section into
-// server/record/counting-rules.txt, and the independent recount in web/recount counts it too. Nothing else changes:
-// agenda, fold, log, pages, report and `sawt count` know a method by the forms that its line names.
+// To add a method, declare it in server/record/counting/methods.inc. tests/docs/question_types.test.mjs then lists what
+// it still lacks.
 #pragma once
 
 #include <sawt/rational.hpp>
@@ -111,6 +108,14 @@ struct outcome {
     std::vector<parted_tie> parted;
 };
 
+// The circumstances in which a count is shown.
+struct result_scope {
+    std::uint64_t counted = 0;      // ballots that are neither blank nor invalid
+    std::uint64_t group_limit = 1;  // the fewest people whose answers may be summarised
+    bool is_closed = false;
+    bool is_group = false;  // the result of one stakeholder group
+};
+
 class counting_rule {
 public:
     virtual ~counting_rule() = default;
@@ -138,6 +143,9 @@ public:
     // rounds.
     virtual std::string tell_shift(
         const tally& shifts, std::span<const weighted_tally> before, std::span<const weighted_tally> now) const;
+
+    // The result without the figures that could reveal one person's answer. Most methods have none.
+    virtual outcome disclosed(outcome counted, const result_scope& scope) const;
 };
 
 // The method, its parameters (an object, as in a counting case or an agenda item) and the option ids in ballot-paper
@@ -170,7 +178,8 @@ enum class ballot_form : std::uint8_t {
     pairs,
     budget,
     texts,
-    sheets  // projects that a table writes down
+    sheets,  // projects that a table writes down
+    number   // one typed number; the vote's only option names its unit
 };
 
 // What a result looks like, whichever method it came from: the pictures of wall and phone and the tables of the sheet.
@@ -186,7 +195,8 @@ enum class result_form : std::uint8_t {
     committee,    // places filled one after another
     concordance,  // how alike the rankings are
     words,        // what voters wrote
-    sheets        // what tables wrote down
+    sheets,       // what tables wrote down
+    histogram     // the median, the quartiles and how many answers fall into each range
 };
 
 std::string_view to_text(ballot_form form);

@@ -400,7 +400,7 @@ private:
     void take_show(const act& done);
     void take_lock(const act& done, utc_seconds at);
     void take_exclusion(item_state& it, const act& done);
-    void prepare_opening(vote_round& round);
+    void prepare_opening(const item& vote, vote_round& round);
     void exclude_sealed(vote_round& round, const act& done);
     static void forget_texts(vote_round& round);
     void take_cover(item_state& it, const act& done);

@@ -5,10 +5,12 @@
 #include "server/record/state/command_table.hpp"
 #include "server/record/state/default_eligible.hpp"
 #include "server/record/state/word_languages.hpp"
+#include "server/record/counting/reason_category.hpp"
 
 #include <sawt/agenda_json.hpp>
 #include <sawt/ballot_limits.hpp>
 #include <sawt/canonical.hpp>
+#include <sawt/reasons.hpp>
 
 #include <nlohmann/json.hpp>
 
@@ -68,7 +70,7 @@ std::string items_after_reset(const workshop& state, const std::array<unsigned c
         if (it->settled) renamed.emplace(it->plan.id, prefix + std::to_string(renamed.size() + 1));
     nlohmann::json items = agenda_json(state, agenda_copy::as_template).at("items");
     for (nlohmann::json& one : items)
-        for (const char* member : {"id", "carries"})
+        for (const auto& member : {"/id"_json_pointer, "/carries"_json_pointer, "/params/reasons/vote"_json_pointer})
             if (const auto found = renamed.find(one.value(member, "")); found != renamed.end())
                 one[member] = found->second;
     return canonical(nlohmann::json{{"items", std::move(items)}}).value_or("{}");
@@ -104,6 +106,18 @@ bool is_oversized_text_ballot(const item_state& it, const ballot_cast& says) {
         traits->ballot == ballot_form::texts && misfit_in(it.plan, says.ballot).has_value();
 }
 
+// The counting rule does not know the options of another vote.
+bool names_unknown_option(const workshop& state, const item& vote, const std::string& ballot) {
+    if (!asks_for_reasons(vote)) return false;
+    const std::vector<option_reasons> asked = options_asked_about(state, vote);
+    const nlohmann::json says = parse_json(ballot).value_or(nullptr);
+    if (!says.contains("categories")) return false;
+    return std::any_of(says["categories"].begin(), says["categories"].end(), [&](const nlohmann::json& one) {
+        const auto category = one.is_string() ? read_reason_category(one.get_ref<const std::string&>()) : std::nullopt;
+        return !category || std::ranges::count(asked, category->option, &option_reasons::option) == 0;
+    });
+}
+
 }  // namespace
 
 event ballot_of(const workshop& state, actor who, cast asked) {
@@ -131,6 +145,7 @@ std::optional<refusal> objection(const workshop& state, role as, bool gave_name,
     }
     if (it == nullptr) return std::nullopt;
     auto odd = misfit_in(it->plan, says.ballot);
+    if (!odd && names_unknown_option(state, it->plan, says.ballot)) odd = misfit{"unknown-option", "ballot.categories"};
     if (!odd) return std::nullopt;
     return refusal{reason::invalid_ballot, std::string(odd->reason), std::move(odd->path)};
 }
@@ -147,6 +162,10 @@ decision decide(const workshop& state, const actor& who, const act_request& aske
     if (it != nullptr) turn_into_project_edit(done, *it);
     if (done.what == deed::open && it != nullptr && !it->rounds.empty())
         done.sealed = it->plan.ballots == secrecy::secret && it->now().status == item_status::waiting;
+    if (done.what == deed::open && it != nullptr && asks_for_reasons(it->plan) &&
+        options_asked_about(state, it->plan).empty())
+        return refusal{
+            reason::bad_act, "", "reasons need a vote that has options and is no election", "no-reason-options"};
     done.with_cards = done.what == deed::hands && state.has_cards();
     if (done.what == deed::countdown) {
         if (!done.then) done.then = "warn";

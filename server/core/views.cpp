@@ -65,6 +65,17 @@ json options_view(const visible_item& vote) {
     return options;
 }
 
+json reasons_view(const disclosure::visible_reasons& about) {
+    json view{{"id", about.leading.option}, {"text", to_json(about.leading.text)}};
+    const auto add_side = [&](const char* side, const std::vector<quoted_reason>& reasons, std::size_t more) {
+        for (const quoted_reason& one : reasons) view[side].push_back({{"text", one.text}, {"count", one.count}});
+        if (more > 0) view["more"][side] = more;
+    };
+    add_side("for", about.leading.in_favour, about.more_in_favour);
+    add_side("against", about.leading.against, about.more_against);
+    return view;
+}
+
 void add_vote_settings(const disclosure::vote_settings& vote, json& view) {
     if (vote.as_cards) view["as"] = "cards";
     if (!vote.chart.empty()) view["chart"] = vote.chart;
@@ -152,7 +163,7 @@ void keep_one_in_all(json& view, std::span<const std::string> in) {
     for (const char* text : {"title", "note", "text", "detail", "name", "alt"})
         if (view.contains(text)) keep_one(view[text], in);
     if (view.contains("image")) keep_one_in_all(view["image"], in);
-    for (const char* list : {"groups", "items", "options", "lines"})
+    for (const char* list : {"groups", "items", "options", "lines", "reasons"})
         if (view.contains(list))
             for (json& one : view[list]) keep_one_in_all(one, in);
 }
@@ -202,6 +213,7 @@ json item_view(const visible_item& it) {
     if (!it.is_vote()) return view;
     view["options"] = options_view(it);
     add_vote_settings(it.settings(), view);
+    for (const disclosure::visible_reasons& about : it.reasons()) view["reasons"].push_back(reasons_view(about));
     if (const auto previous = it.previous(); !previous.by_option.empty())
         view["previous"] = {{"date", previous.date}, {"ranks", previous.by_option}};
     if (const auto official = it.official_round()) view["stands"] = official->number();

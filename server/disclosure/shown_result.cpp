@@ -5,6 +5,7 @@
 #include <sawt/content.hpp>
 #include <sawt/explain.hpp>
 #include <sawt/sheet.hpp>
+#include <sawt/reasons.hpp>
 
 #include <nlohmann/json.hpp>
 
@@ -30,7 +31,8 @@ struct terms_limit {
     std::size_t bytes = 0;
 };
 constexpr terms_limit on_wall{.bytes = 512 * 1024};
-constexpr terms_limit on_phones{.bytes = 28 * 1024};  // 32 KB with all else that a tally says
+constexpr terms_limit all_reasons{.terms = 1500, .bytes = 2048 * 1024};  // the facilitator must be able to hide any
+constexpr terms_limit on_phones{.bytes = 28 * 1024};                     // 32 KB with all else that a tally says
 
 // While a vote is open a tally goes out many times a second, so no voter's words may make it exceed those 32 KB:
 // the result has the larger part, the sheet says the same again, and the groups share what is left.
@@ -243,9 +245,10 @@ shown_result show(
         round.stacks.all().empty() ? std::nullopt : std::optional(with_ideas_merged(it.plan, round, counted));
     shown_result shown;
     shown.ballots = round.withheld_under > 0 ? round.ballots_told() : counted.cast.ballots;
+    const terms_limit& when_closed = asks_for_reasons(it.plan) ? all_reasons : on_wall;
     // One term more than a message holds, so that with_best_terms always makes the last cut.
     json result = leading_terms_json(counted.total, counted.cast, round.box->entitled(), it.plan.option_ids,
-        to == extent::message ? on_wall.terms + 1 : counted.total.terms.size());
+        to == extent::message ? when_closed.terms + 1 : counted.total.terms.size());
     // The explanation names no term far beyond the last place, so it need not parse every spelling again.
     if (result.contains("untold") && json::parse(it.plan.params).value("seats", std::size_t{1}) < on_wall.terms / 2)
         counted.total.more = json{{"spellings", result["spellings"]}}.dump();
@@ -253,7 +256,7 @@ shown_result show(
     const bool is_written = !counted.total.terms.empty();
     const bool is_live = round.status == item_status::open;
     if (is_written && to == extent::message)
-        result = with_best_terms(std::move(result), is_live ? while_open : on_wall);
+        result = with_best_terms(std::move(result), is_live ? while_open : when_closed);
     std::set<std::string> named;
     for (const group_outcome& group : counted.groups)
         if (!stands_for_small(of, group)) named.insert(group.groups.front());
@@ -262,7 +265,7 @@ shown_result show(
     result["decision"] = to_json(decided);
     json ranked = merged ? to_json(merged->total, merged->cast, round.box->entitled(), {}) : json();
     if (merged && is_written && to == extent::message)
-        ranked = with_best_terms(std::move(ranked), is_live ? while_open : on_wall);
+        ranked = with_best_terms(std::move(ranked), is_live ? while_open : when_closed);
     const sheet drawn = sheet_of(it.plan, merged ? ranked : result, decided, round.status);
     json told = to_json(drawn, it.plan, true);
     // The whole room in the figures of its groups, to stand beside them.

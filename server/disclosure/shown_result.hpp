@@ -8,6 +8,7 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <algorithm>
 
 namespace sawt::disclosure {
 
@@ -54,9 +55,10 @@ shown_result for_phones(const shown_result& whole, const projected_details& deta
 // be for `in_steps` to change, or null if more ballots would not change it.
 enum class picture : std::uint8_t { newest, frozen, in_steps, next_step };
 
-// The number of ballots in one step of `in_steps`.
+// The number of ballots in one step of `in_steps`. A median that moved with each answer would reveal it.
 inline std::uint64_t batch_size(const workshop& of, const item& vote) {
-    return vote.batch ? *vote.batch : of.plan().rules.group_limit;
+    const std::uint64_t limit = of.plan().rules.group_limit, wanted = vote.batch ? *vote.batch : limit;
+    return asks_for_number(vote) ? std::max(wanted, limit) : wanted;
 }
 
 // Where views get the results of a round from. Null: there is none yet.

@@ -45,6 +45,30 @@ previous_ranks visible_item::previous() const {
     return found;
 }
 
+std::vector<visible_reasons> visible_item::reasons() const {
+    constexpr std::size_t on_phones = 3, on_projector = 12;
+    const vote_round* projected = is_on_projector() ? item_->round(state_->stage().round) : nullptr;
+    const vote_round& round = projected != nullptr ? *projected : item_->now();
+    std::vector<option_reasons> all;
+    if (asks_for_reasons(item_->plan))
+        all = round.revealed && !is_staff(who_) ? reasons_in(*state_, *item_, round)
+                                                : options_asked_about(*state_, item_->plan);
+    else if (is_participant(who_) && item_->now().status != item_status::closed)
+        all = reasons_about(*state_, id(), true);
+    const auto cut = [most = is_participant(who_) ? on_phones : on_projector](std::vector<quoted_reason>& side) {
+        const std::size_t more = side.size() - std::min(side.size(), most);
+        side.resize(side.size() - more);
+        return more;
+    };
+    std::vector<visible_reasons> shown;
+    for (option_reasons& one : all) {
+        if (one.text.empty()) continue;
+        const std::size_t more_in_favour = cut(one.in_favour), more_against = cut(one.against);
+        shown.push_back({std::move(one), more_in_favour, more_against});
+    }
+    return shown;
+}
+
 item_content visible_item::content() const {
     const item& plan = item_->plan;
     return {plan.kind, plan.title, plan.note, is_staff(who_) ? &plan.speaker_note : nullptr, plan.image, plan.deck,

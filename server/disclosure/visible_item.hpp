@@ -4,6 +4,7 @@
 #include "server/disclosure/visible_round.hpp"
 
 #include <sawt/chart_model.hpp>
+#include <sawt/reasons.hpp>
 
 namespace sawt::disclosure {
 
@@ -64,6 +65,11 @@ struct previous_ranks {
     std::map<std::string, std::uint32_t> by_option;
 };
 
+struct visible_reasons {
+    option_reasons leading;
+    std::size_t more_in_favour = 0, more_against = 0;  // how many are left out
+};
+
 class visible_item {
 public:
     const std::string& id() const { return item_->plan.id; }
@@ -90,6 +96,10 @@ public:
     vote_settings settings() const;
     std::vector<visible_option> options() const;
     previous_ranks previous() const;  // none for participants
+
+    // Of a request for reasons: its options, with the most frequent reasons once they are revealed. Of another vote,
+    // for participants who can still vote on it: the options that have revealed reasons.
+    std::vector<visible_reasons> reasons() const;
 
 private:
     friend class visible_workshop;

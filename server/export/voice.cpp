@@ -7,6 +7,8 @@
 #include <algorithm>
 #include <chrono>
 
+#include <sawt/reasons.hpp>
+
 namespace sawt::exporting {
 
 namespace {
@@ -124,6 +126,7 @@ std::string voter_label(const voice& in, const std::string& name, std::uint32_t 
 }
 
 std::string_view method_name(const voice& in, const item& vote) {
+    if (asks_for_reasons(vote)) return in(words::name_reasons);
     const auto name = find_word("name_" + (vote.as_cards ? "open_answers" : vote.method));
     return name ? in(*name) : std::string_view(vote.method);
 }

@@ -38,6 +38,7 @@ std::set<std::string, std::less<>> members_of_form(ballot_form form, const json&
         case ballot_form::pairs: return {"pairs", "winner", "loser", "tie", "skip"};
         case ballot_form::budget: return {budget_member(head)};
         case ballot_form::texts: return {"words"};
+        case ballot_form::number: return {"number"};
         case ballot_form::sheets: break;
     }
     return {"table", "after", "seen", "sheets"};

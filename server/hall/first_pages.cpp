@@ -38,7 +38,7 @@ json first_state(const core::visible_workshop& of, const reader_language& in) {
     view["items"] = json::array();
     if (const auto vote = first_vote(of)) {
         view["items"].push_back(core::item_view(*vote));
-        for (const char* moving : {"rounds", "ends"}) view["items"][0].erase(moving);
+        for (const char* moving : {"rounds", "ends", "reasons"}) view["items"][0].erase(moving);
         for (json& option : view["items"][0]["options"])
             if (option.contains("image")) option["image"] = json::object();
     }
@@ -56,6 +56,7 @@ std::string form_part_of(const json& vote) {
     if (form == "matrix")
         return std::ranges::any_of(params.value("axes", json::array()), needs_slider) ? form : "matrix-short";
     if (form == "points") return params.contains("credits") ? "points-quadratic" : "points-allocation";
+    if (params.contains("reasons")) return {};  // its form and its encryption are too large
     if (form == "texts") return params.contains("categories") ? form : "texts-plain";
     if (form != "scores") return form;
     const bool has_labels = params.contains("low") || params.contains("high");

@@ -4,6 +4,10 @@
 #include "server/plain/paper.hpp"
 #include "server/record/counting/exact_cost.hpp"
 
+#include <sawt/counting.hpp>
+
+#include <boost/algorithm/string/replace.hpp>
+
 #include <sstream>
 #include <algorithm>
 
@@ -58,7 +62,7 @@ read_paper texts_in(const json& vote, const fields& entered) {
         const std::string text = field(entered, "w:" + std::to_string(line));
         if (text.empty()) continue;
         read.ballot["words"].push_back(text);
-        if (!at(vote, "params").contains("categories")) continue;
+        if (!at(vote, "params").contains("categories") && !at(vote, "params").contains("reasons")) continue;
         const std::string category = field(entered, "c:" + std::to_string(line));
         read.ballot["categories"].push_back(category);
         if (category.empty()) read.fault = category_needed;
@@ -79,6 +83,31 @@ std::optional<std::string> typed_amount(std::string text) {
     for (std::string group; groups >> group; digits += group)
         if (groups_read++ > 0 && (group.size() != 3 || (groups_read == 2 && digits.size() > 3))) return std::nullopt;
     return exact_cost(digits) ? std::optional(digits) : std::nullopt;
+}
+
+// A last sign with one or two digits after it is the decimal sign. A lone comma before three digits could be one too,
+// where decimals are allowed.
+read_paper number_in(const json& vote, const fields& entered) {
+    std::string text = exporting::without_directions(net::with_latin_digits(field(entered, "number")));
+    if (text.empty()) return {};
+    for (const auto& [typed, sign] : {std::pair{"٫", "."}, {"،", ","}, {"−", "-"}})
+        boost::replace_all(text, typed, sign);
+    const std::string minus = text.starts_with('-') ? "-" : "";
+    text.erase(0, minus.size());
+    std::string decimals;
+    if (const auto sign = text.find_last_of(".,"); sign != std::string::npos && text.size() - sign <= 3) {
+        decimals = "." + text.substr(sign + 1);
+        text.erase(sign);
+    } else if (whole_at(at(vote, "params"), "decimals") > 0 && std::ranges::count(text, ',') == 1) {
+        return {nullptr, number_needed};
+    }
+    const auto whole = text == "0" ? std::optional(text) : typed_amount(text);
+    if (!whole) return {nullptr, number_needed};
+    json ballot{{"number", minus + *whole + decimals}};
+    const std::vector<std::string> unit{"unit"};
+    const auto rule = std::get<0>(make_rule({"number", &at(vote, "params"), unit}));
+    if (rule->read(ballot).is != standing::counted) return {nullptr, number_needed};
+    return {std::move(ballot)};
 }
 
 read_paper sheets_in(const fields& entered) {
@@ -116,6 +145,8 @@ read_paper ballot_in(const json& vote, const fields& entered) {
                                                     : json{{"winner", winner}, {"loser", winner == a ? b : a}});
     } else if (form == "texts") {
         return texts_in(vote, entered);
+    } else if (form == "number") {
+        return number_in(vote, entered);
     } else if (form == "sheets") {
         return sheets_in(entered);
     } else {
@@ -127,6 +158,8 @@ read_paper ballot_in(const json& vote, const fields& entered) {
 fields fields_of(const json& vote, const json& mine) {
     const json& ballot = at(mine, "ballot");
     fields all{{"choice", text_at(ballot, "choice")}, {"after", std::to_string(whole_at(mine, "entry"))}};
+    if (const json& number = at(ballot, "number"); !number.is_null())
+        all["number"] = number.is_string() ? number.get<std::string>() : number.dump();
     for (const json& id : at(ballot, "approve")) all["o:" + id.get<std::string>()] = "on";
     for (const char* numbers : {"points", "scores"})
         for (const auto& [id, value] : at(ballot, numbers).items()) {

@@ -126,7 +126,10 @@ private:
         if (action == "abstain" && has_content && text_at(vote(), "status") == "open")
             return show(pages_->confirm_abstention(vote(), entered_));
         if (action == "abstain" || action == "discard") read = {json::object()};
-        if (read.fault == category_needed) return refuse(say(words::category_needed));
+        if (read.fault == category_needed)
+            return refuse(say(vote().contains("reasons") ? words::reasons_need_choice : words::category_needed));
+        if (read.fault == number_needed || (form == "number" && read.ballot.is_null()))
+            return refuse(say(words::number_unreadable) + " " + rule_of(say, vote()));
         if (!read.fault.empty()) return refuse(say.refusal(read.fault));
         if (read.ballot.is_null())
             return refuse(

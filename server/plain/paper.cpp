@@ -106,9 +106,30 @@ struct drawing {
         return html;
     }
 
+    // The most frequent of each side.
+    std::string quoted_reasons(const std::string& option) const {
+        const json& about = with_id(at(vote, "reasons"), option);
+        std::string html;
+        for (const auto& [side, name] :
+            {std::pair<const char*, saying>{"for", words::reasons_for}, {"against", words::reasons_against}})
+            if (const json& all = at(about, side); !all.empty())
+                html += element("small", {}, say(name) + " · " + say.text(at(all.front(), "text")));
+        return html;
+    }
+
+    // Telephone keys have no decimal sign and no minus.
+    std::string number_field() const {
+        const bool is_simple = whole_at(rule, "decimals") == 0 && at(rule, "min").dump().find('-') == std::string::npos;
+        return element("label", {{"class", "ask"}},
+            say.text(at(at(vote, "options").at(0), "text")) +
+                tag("input",
+                    {{"type", is_simple ? "tel" : "text"}, {"name", "number"}, {"value", field(entered, "number")},
+                        {"dir", "ltr"}, {"maxlength", "24"}, {"autocomplete", "off"}, {"placeholder", " "}}));
+    }
+
     std::string row(const json& option) const {
         const std::string form = form_of(vote), id = text_at(option, "id"), name = "o:" + id;
-        const std::string label = option_label(option);
+        const std::string label = option_label(option) + quoted_reasons(id);
         if (form == "choice") return tick_row("radio", "choice", id, label);
         if (form == "approval" || form == "budget") return tick_row("checkbox", name, "on", label);
         if (form == "matrix") return card(label, axes(name));
@@ -141,16 +162,19 @@ struct drawing {
     }
 
     std::string category_list(const std::string& name) const {
-        if (!rule.contains("categories")) return {};
-        std::string html = element("option", {{"value", ""}}, say(words::category_choose));
-        for (const json& category : at(rule, "categories")) {
+        const json categories = categories_of(say, vote);
+        if (categories.empty()) return {};
+        const bool has_reasons = rule.contains("reasons");
+        std::string html = element("option", {{"value", ""}}, has_reasons ? "…" : say(words::category_choose));
+        for (const json& category : categories) {
             const std::string id = text_at(category, "id");
             // A list holds no elements, not even those that isolate a text's direction.
             html += element("option", {{"value", id}, {"selected", "", id == field(entered, name)}},
                 escaped(say.bare_text(at(category, "name"))));
         }
         return element("label", {{"class", "ask category"}},
-            element("small", {}, say(words::category_of_idea)) + element("select", {{"name", name}}, html));
+            element("small", {}, say(has_reasons ? words::reasons_choose : words::category_of_idea)) +
+                element("select", {{"name", name}}, html));
     }
 
     std::string texts() const {
@@ -215,11 +239,24 @@ struct drawing {
 
 }  // namespace
 
+json categories_of(const wording& say, const json& vote) {
+    const json& rule = at(vote, "params");
+    if (!rule.contains("reasons")) return at(rule, "categories");
+    json all = json::array();
+    for (const json& option : at(vote, "reasons"))
+        for (const auto& [side, name] :
+            {std::pair<const char*, saying>{"for:", words::reasons_for}, {"against:", words::reasons_against}})
+            all.push_back({{"id", side + text_at(option, "id")},
+                {"name", say.bare_text(at(option, "text")) + " · " + say(name)}});
+    return all;
+}
+
 std::string paper_of(const wording& say, const json& vote, const fields& entered, const std::string& voter,
     std::int64_t now_ms, const std::string& images) {
     const drawing draw{say, vote, at(vote, "params"), entered, images};
     const std::string form = form_of(vote);
     if (form == "texts") return draw.texts();
+    if (form == "number") return draw.number_field();
     if (form == "sheets") return draw.sheets(now_ms);
     if (form == "pairs") return draw.pairs(draw.options(true, voter));
     // The end of the screen can look like the end of the list.

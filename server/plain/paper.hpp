@@ -2,8 +2,8 @@
 // (slip.cpp). `vote` is an item as a welcome has it. Whether a ballot keeps its rule is for the room to say. Pure.
 //
 // The fields: `choice`; `o:OPTION` for a mark, points, a place or a score; `o:OPTION:AXIS`, the axis by its number;
-// `p:OPTION:OPTION` with the winner or "="; `w:NUMBER` for a text, and `c:NUMBER` for its category. A table has
-// `table`, `after` and `s:SHEET:QUESTION`, and under `was:s:…` what stood there when the paper was drawn.
+// `p:OPTION:OPTION` with the winner or "="; `w:NUMBER` for a text, and `c:NUMBER` for its category; `number`. A table
+// has `table`, `after` and `s:SHEET:QUESTION`, and under `was:s:…` what stood there when the paper was drawn.
 #pragma once
 
 #include "server/plain/fields.hpp"
@@ -28,6 +28,11 @@ std::string paper_of(const wording& say, const json& vote, const fields& entered
     std::int64_t now_ms, const std::string& images);
 
 inline constexpr std::string_view category_needed = "category-needed";  // a fault that is no refusal of the room
+
+inline constexpr std::string_view number_needed = "number-needed";  // the same
+
+// The categories of written responses, each with its `id` and `name`. Those of reasons name an option and a side.
+json categories_of(const wording& say, const json& vote);
 
 struct read_paper {
     json ballot;               // null where nothing was entered

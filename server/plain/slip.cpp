@@ -4,6 +4,8 @@
 #include "server/export/voice.hpp"
 #include "server/record/counting/exact_cost.hpp"
 
+#include <sawt/counting.hpp>
+
 namespace sawt::plain_form {
 
 namespace {
@@ -74,6 +76,16 @@ std::string rule_of(const wording& say, const json& vote) {
     if (form == "scores") return rule_of_scores(say, vote);
     if (form == "matrix") return say(words::rule_matrix);
     if (form == "pairs") return say(words::rule_each_pair);
+    if (form == "number") {
+        const json limits = parameters_in_force("number", &rule);
+        const auto limit = [&](const char* name) {
+            return element("span", {{"dir", "ltr"}}, say.amount(limits.at(name)));
+        };
+        static constexpr std::array<saying, 3> by_decimals{
+            words::number_limits_whole, words::number_limits_tenths, words::number_limits_hundredths};
+        return say(
+            by_decimals.at(limits.at("decimals").get<std::size_t>()), {{"min", limit("min")}, {"max", limit("max")}});
+    }
     if (form == "texts")
         return with(
             verb(vote, below("max_words", texts_max + 1) ? words::rule_words : words::rule_words_any), "max_words");
@@ -94,6 +106,8 @@ std::string slip_of(const wording& say, const json& vote, const json& ballot) {
         for (const char* numbers : {"points", "scores"})
             if (const json& value = at(at(ballot, numbers), id); !value.is_null())
                 lines += slip_line(name, given_to(say, vote, value));
+        if (ballot.contains("number"))
+            lines += slip_line(name, element("span", {{"dir", "ltr"}}, say.amount(at(ballot, "number"))));
         if (wins.contains(id)) lines += slip_line(name, say.counted(words::preferred, wins[id]));
     }
     for (const json& pair : at(ballot, "pairs"))
@@ -103,9 +117,9 @@ std::string slip_of(const wording& say, const json& vote, const json& ballot) {
         for (const json& id : equals) lines += slip_line(named(id), say.counted(words::my_place, place));
         ++place;
     }
+    const json categories = categories_of(say, vote);
     for (int line = 0; const json& text : at(ballot, "words")) {
-        const json& category =
-            with_id(at(at(vote, "params"), "categories"), field(marked, "c:" + std::to_string(line++)));
+        const json& category = with_id(categories, field(marked, "c:" + std::to_string(line++)));
         lines += slip_line(say.text(text), say.text(at(category, "name")));
     }
     for (std::int64_t sheet = 0; const json& answers : at(ballot, "sheets")) {
@@ -144,6 +158,19 @@ saying verb(const json& vote, saying usual) {
         {words::secrecy_secret, words::ideas_secret},
         {words::secrecy_named, words::ideas_named},
     };
+    static constexpr std::pair<saying, saying> of_reasons[]{{words::send, words::reasons_send},
+        {words::send_change, words::reasons_send}, {words::counted, words::reasons_counted},
+        {words::change, words::reasons_change}, {words::until_close, words::reasons_until},
+        {words::word_n, words::reasons_n}, {words::rule_words, words::reasons_rule},
+        {words::need_word, words::reasons_need}, {words::secrecy_secret, words::reasons_secret}};
+    for (const auto& [general, own] : of_reasons)
+        if (general.data() == usual.data() && at(vote, "params").contains("reasons")) return own;
+    static constexpr std::pair<saying, saying> of_numbers[]{{words::send, words::number_submit},
+        {words::send_change, words::number_submit}, {words::abstain, words::number_skip},
+        {words::counted, words::number_counted}, {words::change, words::number_change},
+        {words::until_close, words::number_until}};
+    for (const auto& [general, own] : of_numbers)
+        if (general.data() == usual.data() && form_of(vote) == "number") return own;
     for (const instead& one : all) {
         if (one.usual.data() != usual.data()) continue;
         if (text_at(vote, "as") == "cards") return one.of_ideas;

@@ -206,7 +206,7 @@ int main(int argc, char** argv) {
             continue;
         for (const std::size_t size : wanted->options) {
             std::vector<std::string> options;
-            for (std::size_t i = 0; i < size && method != "words"; ++i)
+            for (std::size_t i = 0; i < options_taken(method, size); ++i)
                 options.push_back("option-" + std::to_string(i + 1));
             for (const method_setup& setup : setups_of(method, options)) {
                 if (setup.variant == "-") continue;
@@ -214,7 +214,7 @@ int main(int argc, char** argv) {
                     setup.variant.c_str(), options.size());
                 measurement(method, setup, options, *wanted).run();
             }
-            if (method == "words") break;  // it has no options
+            if (options.size() < size) break;  // it takes no more
         }
     }
     return 0;

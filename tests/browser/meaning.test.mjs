@@ -11,6 +11,7 @@ import { test } from 'node:test';
 import { Workshop } from '../gallery/workshop.mjs';
 import { mismatches } from './meaning/compare.mjs';
 import { documentReaders } from './meaning/documents.mjs';
+import { numberAndReasonsMismatches } from './meaning/number_and_reasons.mjs';
 import { Pages } from './meaning/pages.mjs';
 import { PARTICIPANTS, WORKSHOPS, hold } from './meaning/votes.mjs';
 import { isFull } from './room/sampling.mjs';
@@ -50,6 +51,13 @@ inEachEngine(
         assert.ok(found.length === 0, `${found.length} mismatches with SAWT_SEED=${seed}:\n${found.join('\n')}`);
       });
     }
+
+    test('a number question and reasons', async (t) => {
+      const workshop = await Workshop.start({ groups: [] });
+      atEnd(t, () => workshop.stop());
+      await workshop.admit(PARTICIPANTS);
+      assert.deepEqual(await numberAndReasonsMismatches(await place.context(t, { still: true }), workshop), []);
+    });
   },
   ['chromium'],
 );

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { isDeepStrictEqual } from 'node:util';
 
 import { until } from '../support/until.mjs';
-import { FORMS, agendaWith } from './phone/forms.mjs';
+import { FORMS, agendaWith, isSecret } from './phone/forms.mjs';
 import { VIEWS, applyView, faultsOf } from './phone/layout.mjs';
 import { submit, tap } from './phone/tapping.mjs';
 import { expectedOf, walkThrough } from './phone/walk.mjs';
@@ -22,7 +22,7 @@ function seesInLog(running, name) {
   const { ballot } = FORMS[name],
     logged = async () =>
       recount(await running.log('jsonl'))
-        .entries.filter(({ type, item }) => item === name && type === (name === 'secret' ? 'opened' : 'ballot'))
+        .entries.filter(({ type, item }) => item === name && type === (isSecret(name) ? 'opened' : 'ballot'))
         .map((entry) => Object.fromEntries(Object.keys(ballot).map((key) => [key, entry.ballot[key]])));
   return until(`the log has the ballot of ${name}`, async () => isDeepStrictEqual((await logged()).at(-1), ballot), {
     tell: async () => JSON.stringify(await logged()),

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { NOT_DISPLAYED } from '../../web/recount/compare_displayed.js';
-import { METHODS } from '../../web/recount/method_table.js';
+import { METHODS } from '../../web/shared/question_types.js';
 import { agendaOf, poll } from '../support/agenda.mjs';
 import { connect, newId } from '../support/client.mjs';
 import { until } from '../support/until.mjs';
@@ -21,6 +21,10 @@ const favourites = Object.values(WORKSHOPS)
 const votes = Object.keys(METHODS).map((method) => {
   const { item, ballots } =
     {
+      number: {
+        item: { kind: 'vote', method, options: [{ id: 'unit', text: 'employees' }] },
+        ballots: [3, 5, 8, 13, 21, 340].map((number) => ({ number })),
+      },
       words: { item: { kind: 'vote', method }, ballots: [{ words: ['kiln', 'fair'] }, { words: ['kiln'] }] },
       sheets: { item: poll('', { method }), ballots: [{ table: 'a', sheets: [{ what: 'A sample project' }] }] },
     }[method] ?? favourites.find((one) => one.item.method === method);
@@ -214,4 +218,24 @@ inEachEngine(
       assert.deepEqual((await findings(records)).wrong, ['second']);
     }),
   ['chromium'],
+);
+
+inEachEngine('Verify now with a long result', (place) =>
+  test('accepts one that the page had to fetch separately', async (t) => {
+    const ideas = { id: 'ideas', kind: 'vote', title: 'Ideas', method: 'words', as: 'cards' },
+      running = await server(t, agendaOf([{ ...ideas, params: { max_words: 50 } }])),
+      desk = await facilitator(t, running);
+    await desk.act('open', { item: 'ideas' });
+    for (const person of 'abcdef') {
+      const voter = await connect(running),
+        words = Array.from({ length: 50 }, (_, at) => `${person} ${at} ${'a sample idea '.repeat(5)}`);
+      atEnd(t, () => voter.close());
+      assert.equal((await voter.cast('ideas', { words })).type, 'receipt');
+    }
+    await desk.act('close', { item: 'ideas' });
+    await desk.connection.waitFor('a short tally', ({ short, whole }) => short && whole);
+    const records = await Records.open(await place.context(t), running);
+    await records.sees('every idea is there', () => document.body.textContent.includes('f 49 a sample idea'));
+    assert.equal(await records.checks(), 'right');
+  }),
 );

@@ -83,6 +83,10 @@ std::vector<json> ballots_at_the_ends(const std::string& method, const json& par
     if (method == "pairwise_comparison")
         return {{{"winner", "a"}, {"loser", "b"}}, {{"winner", "b"}, {"loser", "c"}}, {{"winner", "c"}, {"loser", "d"}},
             {{"winner", "d"}, {"loser", "a"}}};
+    if (method == "number") {
+        const json lowest{{"number", params.value("min", json(0))}}, highest{{"number", params.at("max")}};
+        return {lowest, highest, highest};
+    }
     if (method == "words") return {{{"words", {"x", "y"}}}, {{"words", {"x"}}}};
     return {{{"approve", {"a", "b"}}}, {{"approve", {"b", "c"}}}, {{"approve", {"a"}}}, {{"approve", {"c", "d"}}}};
 }
@@ -95,8 +99,8 @@ struct hall_of_extremes {
     void try_rule(const std::string& method, const json& params) {
         const std::string id = "v" + std::to_string(w.state.last());
         json item{{"id", id}, {"kind", "vote"}, {"title", "?"}, {"method", method}, {"params", params}};
-        for (const std::string& option : options)
-            if (method != "words") item["options"].push_back({{"id", option}, {"text", option}});
+        for (const std::string& option : std::span(options).first(test::options_taken(method, options.size())))
+            item["options"].push_back({{"id", option}, {"text", option}});
         act add;
         add.what = deed::add;
         add.id = "add-" + id;

@@ -83,7 +83,7 @@ TEST_CASE("a vote that waits for its options is there, does not open, and says w
 
 TEST_CASE("every method can wait for its options") {
     for (const std::string_view method : counting_methods()) {
-        if (traits_of(method)->ballot == ballot_form::texts) continue;
+        if (traits_of(method)->ballot == ballot_form::texts || method == "number") continue;
         INFO(method);
         json plan = json::parse(day);
         json params = json::object();

@@ -39,4 +39,6 @@ if(SAWT_SERVER)
     COMMAND ${NODE} --test-reporter=spec ${CMAKE_CURRENT_SOURCE_DIR}/recount/server.test.mjs ${workshops} {seed})
   set_tests_properties(counting_recount PROPERTIES ENVIRONMENT
     "SAWT_HELD_VOTES=$<TARGET_FILE:held_votes>;SAWT_PROGRAM=$<TARGET_FILE:sawt>")
+  add_test(NAME counting_quartiles COMMAND ${NODE} --test-reporter=spec ${CMAKE_CURRENT_SOURCE_DIR}/quartiles.test.mjs)
+  set_tests_properties(counting_quartiles PROPERTIES ENVIRONMENT SAWT_PROGRAM=$<TARGET_FILE:sawt>)
 endif()

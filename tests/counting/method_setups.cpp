@@ -98,6 +98,11 @@ std::vector<method_setup> of_budgets(std::string_view method, std::span<const st
 
 }  // namespace
 
+std::size_t options_taken(std::string_view method, std::size_t wanted) {
+    if (method == "words") return 0;
+    return method == "number" ? 1 : wanted;
+}
+
 std::vector<method_setup> setups_of(std::string_view method, std::span<const std::string> options) {
     const auto is = [&](auto... names) { return ((method == names) || ...); };
     if (is("plurality"))
@@ -123,6 +128,9 @@ std::vector<method_setup> setups_of(std::string_view method, std::span<const std
             {{{"model", "bradley_terry"}, {"prior", "1/2"}, {"seats", 2}}, unmeasured}};
     if (traits->ballot == ballot_form::budget) return of_budgets(method, options);
     if (is("seq_pav", "seq_phragmen")) return {{{{"seats", 5}}, ""}, {{{"seats", 2}}, unmeasured}};
+    if (is("number"))
+        return {{{{"max", 500}}, ""}, {{{"min", -20}, {"max", 20}, {"decimals", 2}}, unmeasured},
+            {{{"min", 1}, {"max", 4}, {"decimals", 1}}, unmeasured}};
     if (is("sheets"))
         return {{json::object(), ""}, {{{"each", 2}, {"costs", {10000, 50000}}, {"money", "EUR"}}, unmeasured}};
     if (is("words")) return {{json::object(), ""}, {{{"max_words", 2}}, unmeasured}};

@@ -16,6 +16,9 @@ struct method_setup {
     std::string variant;  // its name in the benchmark, "" for the only one; "-" when it is not measured
 };
 
+// Most methods take any number of options.
+std::size_t options_taken(std::string_view method, std::size_t wanted);
+
 // For these options. The first is the plainest.
 std::vector<method_setup> setups_of(std::string_view method, std::span<const std::string> options);
 

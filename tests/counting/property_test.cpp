@@ -133,7 +133,7 @@ template <class Check> void for_every_method(std::uint64_t sequences, Check chec
     for (const std::string_view method : counting_methods()) {
         if (setups_of(method, paper(3)).empty()) FAIL("tests/counting/method_setups.cpp has no line for " << method);
         for (std::uint64_t seed = first_seed; seed < first_seed + sequences; ++seed) {
-            const auto options = method == "words" ? std::vector<std::string>() : paper(1 + seed % 6);
+            const auto options = paper(options_taken(method, 1 + seed % 6));
             const auto setups = setups_of(method, options);
             const method_setup& setup = setups[seed / 6 % setups.size()];
             const auto weighting = weightings()[seed / 2 % 3];

@@ -156,6 +156,15 @@ json random_ballots::pairs() {
     return list.size() == 1 && one_in(2) ? list[0] : json{{"pairs", list}};
 }
 
+json random_ballots::number() {
+    const std::int64_t min = param("min", 0), span = param("max", 1000) - min;
+    // Most answers are small, and some are equal.
+    const double share = unit(chance_) * unit(chance_);
+    const std::int64_t whole = min + static_cast<std::int64_t>(share * static_cast<double>(span));
+    if (param("decimals", 0) == 0 || whole == min || one_in(3)) return {{"number", whole}};
+    return {{"number", std::to_string(whole) + (param("decimals", 0) == 1 ? ".5" : ".25")}};
+}
+
 json random_ballots::words() {
     static const std::vector<std::string> frequent{"trust", "Trust ", "quality", "الثقة", "الثِّقة", "جودة", "qualité",
         "Export", "export!", "young people", "young  people", "machines", "design", "تصميم"};
@@ -189,6 +198,7 @@ json random_ballots::valid() {
     draw_likings();
     if (method_ == "words") return words();
     if (options_.empty()) return json::object();
+    if (method_ == "number") return number();
     if (method_ == "sheets") return sheets();
     if (method_ == "plurality") return {{"choice", options_[favourites(1).front()]}};
     if (method_ == "dots")

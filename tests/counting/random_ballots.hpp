@@ -43,6 +43,7 @@ private:
     nlohmann::json ranking();
     nlohmann::json pair(std::size_t one, std::size_t other);
     nlohmann::json pairs();
+    nlohmann::json number();
     nlohmann::json words();
     nlohmann::json sheets();
 

@@ -95,7 +95,8 @@ std::size_t check_round_trips(std::string_view method, json params, std::uint64_
 }  // namespace
 
 TEST_CASE("every method's round counts to the same result in each format that fits it") {
-    const std::set<std::string_view> without_format{"pairwise_comparison", "priority_matrix", "sheets", "words"};
+    const std::set<std::string_view> without_format{
+        "number", "pairwise_comparison", "priority_matrix", "sheets", "words"};
     std::uint64_t seed = sampling::seed();
     for (const std::string_view method : counting_methods()) {
         if (without_format.contains(method)) continue;

@@ -146,6 +146,32 @@ const page = (view, fieldsOf) => ({
   },
 });
 
+/** Everyone gives a reason about the first option. @type {Layout['prepare']} */
+async function prepareReasons(workshop, picture) {
+  const { name, count, long, lang, voters } = picture,
+    source = { id: `${name}-vote`, kind: 'vote', title: titleOf('choose', long), method: 'approval' },
+    texts = questionsOf(count, long);
+  await workshop.act('add', { what: { ...source, options: optionsOf(picture) } });
+  const item = {
+    ...{ id: name, kind: 'vote', title: titleOf('reasons', long), method: 'words', as: 'cards' },
+    ...{ role: 'reasons', secrecy: 'secret', params: { reasons: { vote: source.id } } },
+  };
+  const ballots = Array.from({ length: voters }, (_, at) => ({
+    words: [texts[at % count][lang]],
+    categories: [(at % count) % 3 ? 'against:1' : 'for:1'],
+  }));
+  await workshop.hold(item, ballots, 'closed');
+  await workshop.act('reveal', { item: name });
+  return { item: name, view: 'item' };
+}
+
+const number = ({ long }) => ({
+  method: 'number',
+  options: [
+    { id: 'unit', text: long ? { ar: 'دينارًا في السنة', en: 'dinars a year' } : { ar: 'عاملًا', en: 'employees' } },
+  ],
+});
+const numberBallot = (voter, { long }) => ({ number: (1 + (voter % 7) + (voter % 9) ** 2) * (long ? 125_000 : 1) });
 const choice = (chart) => () => ({ method: 'plurality', ...(chart && { chart }) });
 const dots = (picture) => ({ method: 'dots', params: { dots: 5, cap: 3, seats: seatsOf(picture) } });
 const matrix = () => ({ method: 'priority_matrix', params: { axes: AXES } });
@@ -189,6 +215,8 @@ export const LAYOUTS = {
   categories: vote('ideas', () => ({ method: 'words', as: 'cards', params: { categories: SWOT } }), {
     ballot: written(labelsOf, SWOT),
   }),
+  number: vote('number', number, { ballot: numberBallot, counts: [2, 5] }),
+  reasons: { ...CLOSED, views: ['closed'], voters: [1, 60, 60], prepare: prepareReasons },
   hidden: vote('choose', () => ({ method: 'plurality', results: 'hidden' }), { views: ['hidden'] }),
   tables: {
     views: ['tables'],

@@ -99,6 +99,8 @@ export const TITLES = Object.fromEntries(
     fund: 'أي المشاريع نموّل؟ | Which projects do we fund?',
     word: 'بكلمة: ما الذي يميّزنا؟ | In a word: what sets us apart?',
     ideas: 'ما الذي يحتاجه القطاع؟ | What does the sector need?',
+    number: 'كم شخصًا يعمل في منشأتك؟ | How many people do you employ?',
+    reasons: 'لماذا هذه الأولويات؟ | Why these priorities?',
     projects: 'مشروع لكل أولوية | A project for each priority',
     slide: 'برنامج اليوم | Today’s programme',
     swot: 'أين نقف اليوم؟ | Where are we today?',

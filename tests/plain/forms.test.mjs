@@ -80,6 +80,37 @@ test('the ballot of every method goes through its paper into the log, and comes 
   }
 });
 
+test('a number is read as it is typed, and a wrong one stays in its field', async (t) => {
+  const question = { method: 'number', options: [{ id: 'unit', text: { en: 'dinars' } }] },
+    { running, last } = await hall(t, withVote({ ...question, params: { min: -5, max: 5000, decimals: 2 } }), 'one'),
+    paper = await join(running);
+  for (const number of ['many', '5001', '1,234', '1.2345', hostile]) {
+    const again = await paper.send({ number });
+    assert.match(again.text, /Enter one number.*from .?-5.? to .?5,?000/, number);
+    assert.equal(again.entered.number, number);
+  }
+  for (const [typed, number] of Object.entries({ '١٢٫٥': '12.5', '−3': '-3', '1,200.25': '1200.25', 0: '0' })) {
+    assert.match((await paper.send({ number: typed })).text, /Answer recorded/, typed);
+    assert.deepEqual((await last()).ballot, { number });
+  }
+});
+
+test('a reason needs its option and side', async (t) => {
+  const whole = withVote({}),
+    request = { id: 'why', kind: 'vote', title: 'Why?', method: 'words', as: 'cards', role: 'reasons' };
+  whole.items.push({ ...request, secrecy: 'secret', params: { max_words: 3, reasons: { vote: 'one' } } });
+  const { running, desk, last } = await hall(t, whole, 'why'),
+    paper = await join(running),
+    again = await paper.send({ 'w:0': hostile });
+  assert.match(again.text, /Choose the option and the side/);
+  assert.match((await again.send({ 'c:0': 'against:lab' })).text, /Reasons submitted/);
+  await desk.act('close', { item: 'why' });
+  assert.deepEqual((await until('the reason is decrypted', last)).ballot, {
+    words: [hostile],
+    categories: ['against:lab'],
+  });
+});
+
 test('each voter has an order of their own, which stays the same in another language', async (t) => {
   const { running } = await hall(t, withVote({ shuffle: true }), 'one');
   const orderOn = ({ html }) => [...html.matchAll(/name="choice" value="(\w+)"/g)].map(([, id]) => id);

@@ -22,7 +22,7 @@ const is_full = process.env.SAWT_FULL === '1';
 
 /**
  * The facilitator can get all that the others can. Unless the run is full, a case has only the `parts` of the day that concern it.
- * @type {{secrets: import('./workshop_day.mjs').Secret[], audiences: string[], parts?: string[], has_cards?: boolean, shares_template?: boolean}[]}
+ * @type {{secrets: import('./workshop_day.mjs').Secret[], audiences: string[], parts?: string[], has_cards?: boolean, shares_template?: boolean, saves_file?: boolean}[]}
  */
 const CASES = [
   {
@@ -34,6 +34,12 @@ const CASES = [
   { secrets: ['card on the tablet'], audiences: ['facilitator'], parts: ['questions'], has_cards: true },
   { secrets: ['name behind a ballot'], audiences: ['facilitator'], parts: ['priorities'] },
   { secrets: ['secret ballots'], audiences: ['organiser', 'facilitator'], parts: ['election'] },
+  {
+    secrets: ['authors of reasons'],
+    audiences: ['organiser', 'facilitator', ...ROOM],
+    parts: ['reasons'],
+    saves_file: true,
+  },
   { secrets: ['unrevealed projects'], audiences: ['public', 'voter', 'tablet', ...LINKS], parts: ['projects'] },
   {
     secrets: ['unrevealed ballots', 'pending questions', 'hidden answers', 'names'],
@@ -90,8 +96,18 @@ function templateProbes() {
   ];
 }
 
+/** It has the whole log, and the secret behind the pseudonyms. @type {import('./audiences.mjs').Probe} */
+const FILE_PROBE = {
+  name: 'file',
+  async ask(world) {
+    const answer = await world.http('POST', '/api/workshops/CODE/file', { key: servers[0].ready.admin_key, body: {} });
+    assert.match(answer.text, /reason 7/);
+    return answer;
+  },
+};
+
 describe(`with SAWT_SEED=${seed}, two workshops look the same although they differ in`, { concurrency: true }, () => {
-  for (const [index, { secrets, audiences, parts, has_cards = false, shares_template }] of CASES.entries())
+  for (const [index, { secrets, audiences, parts, has_cards = false, shares_template, saves_file }] of CASES.entries())
     test(secrets.join(', '), async (t) => {
       const random = chances(seed * 100 + index),
         worlds = servers.map(({ port }, at) => new World(at, port, structuredClone(workshops[index]))),
@@ -99,6 +115,7 @@ describe(`with SAWT_SEED=${seed}, two workshops look the same although they diff
       t.after(() => worlds.forEach((world) => world.close()));
       await new WorkshopDay(twins, secrets, has_cards, random).run(is_full ? undefined : parts);
       if (shares_template) for (const probe of templateProbes()) await twins.compare('whoever gets a template', probe);
+      if (saves_file) await twins.compare('whoever gets the workshop file', FILE_PROBE);
       try {
         await twins.finish();
       } finally {

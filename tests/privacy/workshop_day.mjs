@@ -8,7 +8,7 @@ import { hashOf, imageOf, jpeg } from '../images/jpeg.mjs';
 /** @typedef {import('./world.mjs').World} World */
 /**
  * @typedef {'card on a phone'|'card on the tablet'|'name behind a ballot'|'unrevealed ballots'|'unrevealed projects'|'secret ballots'
- *   |'pending questions'|'hidden answers'|'speaker notes'|'names'} Secret
+ *   |'pending questions'|'hidden answers'|'speaker notes'|'names'|'authors of reasons'} Secret
  */
 
 /** In every text that differs. It survives the normalisation of written responses. */
@@ -50,6 +50,10 @@ export const agendaOf = (has_cards) => ({
     vote('poll', 'plurality', { options, results: 'live' }),
     vote('ideas', 'words', { params: { max_words: 2 } }),
     { ...vote('election', 'plurality', { options, secrecy: 'secret' }), batch: undefined },
+    {
+      ...vote('reasons', 'words', { role: 'reasons', as: 'cards', secrecy: 'secret' }),
+      ...{ params: { reasons: { vote: 'priorities' } }, batch: undefined },
+    },
     vote('tables', 'sheets', { options: options.map(({ text }, at) => ({ id: String(at + 1), text })) }),
   ],
 });
@@ -94,6 +98,7 @@ export class WorkshopDay {
       priorities: () => this.#hold('priorities', true),
       poll: () => this.#hold('poll', false),
       election: () => this.#hold('election', true),
+      reasons: () => this.#collectReasons(),
       ideas: () => this.#collectIdeas(),
       projects: () => this.#writeProjects(),
       questions: () => this.#askQuestions(),
@@ -302,6 +307,29 @@ export class WorkshopDay {
     for (const person of [...this.#shuffled([1, 2, 6, 7]), 4, ...this.#shuffled(PEOPLE)])
       await this.#try({ do: 'exclude', item, since: joins[person].entry });
     await this.#try({ do: 'exclude', item });
+  }
+
+  /** Everyone voted alike in both workshops, but other people may write the reasons. One is hidden before the room sees them. */
+  async #collectReasons() {
+    const item = 'reasons',
+      round = await this.#open(item),
+      rude = (world) => this.#text('hidden answers', world, 'reason'),
+      ids = PEOPLE.map(this.#newId);
+    this.#unrevealed.add(item);
+    for (const slot of PEOPLE)
+      await this.#send('cast', item, slot, (world) => {
+        const at = this.#varies('authors of reasons') && world.index === 1 ? PEOPLE.length - 1 - slot : slot,
+          ballot = { words: [at === 0 ? rude(world) : `reason ${at}`], categories: [`for:${OPTIONS[at % 3]}`] };
+        return { type: 'cast', id: ids[at], item, round, ballot };
+      });
+    await this.twins.glance();
+    await this.#must({ do: 'close', item });
+    await this.twins.glance();
+    await this.#must((world) => ({ do: 'cover', item, word: `for:lab ${rude(world)}`, text: 'Sample reason' }));
+    this.#unrevealed.delete(item);
+    await this.#must({ do: 'reveal', item });
+    await this.#must({ do: 'show', item });
+    await this.twins.glance();
   }
 
   /** One idea is merged, carried to another vote and hidden before the result is revealed. */

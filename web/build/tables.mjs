@@ -10,7 +10,7 @@ import { writeIfChanged } from './embed.mjs';
 import { dateTable, localeTable, numberStyle } from './locale_tables.mjs';
 
 const CATEGORIES = ['zero', 'one', 'two', 'few', 'many', 'other']; // as `sawt::plural` counts them
-const REPORT = 'phone/scores+core+result+swot+pages+methods+pictures+loose_ends+report'; // a word that pages and report share stands in their sections
+const REPORT = 'phone/scores+core+result+swot+pages+methods+pictures+loose_ends+reasons+report'; // a word that pages and report share stands in their sections
 
 /** All six: `zero` is for none at all, and that of the number 0 where a text says nothing special of it. @param {any} text @param {string} lang */
 const formsOf = (text, lang) => {
@@ -231,7 +231,7 @@ std::optional<word> find_word(std::string_view name) {
 /** What server/plain/wording.hpp takes in: all that a phone says, by name. Only what is named there comes into the program. */
 function plainWords() {
   const of_phone = Object.keys(books.get(LANGS[0]) ?? {}).filter((name) => name.startsWith('phone'));
-  const texts = wordsOf(['core', 'costs', ...of_phone, 'plain'].join('+'), CATALOGUES);
+  const texts = wordsOf(['core', 'costs', 'reasons', ...of_phone, 'plain'].join('+'), CATALOGUES);
   const rows = Object.keys(texts[LANGS[0]]).map((key) => {
     const all = CATALOGUES.map((lang) => {
       const text = texts[lang][key];

@@ -11,7 +11,7 @@
 //   [data-source]   on each file, with [data-state]: busy, proven, unproven, served, excluded; input[name=anchor]
 //   [data-compare]  excluded, workshops, themes, projects
 
-import { words } from '#words/core+result+sheet+notices+notice_details+pages+costs+plan+downloads+records+check';
+import { words } from '#words/core+result+sheet+notices+notice_details+pages+costs+plan+downloads+reasons+records+check';
 import { createI18n } from '../shared/i18n.js';
 import { nearestLang } from '../shared/language_choice.js';
 import { openStorage } from '../shared/storage.js';

@@ -2,7 +2,7 @@
 // compared with that of the other. No piece is kept.
 
 import { compareVote } from '../recount/compare.js';
-import { METHODS } from '../recount/method_table.js';
+import { METHODS } from '../shared/question_types.js';
 import { createReplay, summaryOf } from '../recount/replay.js';
 import { describeRound, votesOf } from '../recount/results.js';
 import { ballotsOf } from '../recount/round.js';

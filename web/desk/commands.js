@@ -9,7 +9,7 @@ import { isSealed } from '../shared/secrecy.js';
 import { itemsInOrder } from '../shared/store.js';
 import { createCarrying } from './ideas/carry_commands.js';
 import { upcomingStep } from './present/next_step.js';
-import { sampleStep } from './sample/steps.js';
+import { hasSampleAnswered, sampleStep } from './sample/steps.js';
 import { COLLECT_SECONDS, isCollecting, promisesToCollect } from './state/collecting.js';
 import { isWaitingForOptions, neighbour, turned } from './state/steps.js';
 import {
@@ -73,13 +73,19 @@ export function createCommands(desk, dialogs) {
     return open(item);
   }
 
+  /** @param {Item} item */
+  async function repeat(item) {
+    if (!desk.pending('round', item.id) && (await desk.perform({ do: 'round', item: item.id })).done)
+      await open(desk.state.items[item.id]);
+  }
+
   /** The first press asks, the second one closes. Further presses do not cut short the collection of typed answers. @param {Item} item */
   async function close(item) {
     if (item.status !== 'open' || desk.pending('close', item.id)) return;
     if (isSurvey(desk.state)) return dialogs.endSurvey();
     if (isCollecting(item, desk.clock()) || (promisesToCollect(item) && desk.pending('countdown', item.id))) return;
     const armed_ms = hasTooFewToClose(desk.state, item) ? ARMED_WARNING_MS : ARMED_MS;
-    if (!isArmed(desk.ui, item, desk.clock()))
+    if (!isArmed(desk.ui, item, desk.clock()) && !hasSampleAnswered(desk, item))
       return desk.change({ armed: { item: item.id, until: desk.clock() + armed_ms } });
     if (!promisesToCollect(item)) return closeNow(item);
     desk.change({ armed: null });
@@ -149,6 +155,7 @@ export function createCommands(desk, dialogs) {
     if (next.do === 'carry') carrying.carry(target, false);
     if (next.do === 'update') carrying.review(target);
     if (next.do === 'open') open(target);
+    if (next.do === 'repeat') repeat(target);
     if (next.do === 'close') close(target);
     if (next.do === 'reveal') reveal(target);
     if (next.do === 'show') show(target);

@@ -85,7 +85,7 @@ export function createDock(i18n) {
       setAttr(send, 'class', `button button-${is_link ? 'quiet' : 'act'}`);
       setAttr(next, 'class', `button button-${is_link ? 'act' : 'quiet'}`);
       setShown(send, !sent && (!steps.next || !!steps.early));
-      setText(send, (steps.next && steps.early) || i18n.t(verb));
+      setText(send, (steps.next && steps.early) || steps.send || i18n.t(verb));
       setShown(links, !sent);
       setText(abstain, i18n.t('abstain'));
     },

@@ -10,7 +10,7 @@
  */
 
 /** The first one that has a screen gets it. */
-const NAMES = ['card', 'questions', 'survey', 'pictures', 'branding', 'series', 'links', 'results'];
+const NAMES = ['card', 'questions', 'survey', 'pictures', 'branding', 'series', 'links', 'reasons', 'results'];
 
 /** @param {import('./late.js').Late} late @returns {Partial<Extra>[]} those that have arrived */
 export const extrasIn = (late) => NAMES.map(late.get).filter(Boolean);
@@ -25,6 +25,7 @@ export function wantedExtras({ workshop, stage, items }) {
     workshop?.branding,
     Object.values(items).some(({ chart, form }) => chart === 'donut' || form?.result === 'words'),
     Object.values(items).some(({ note }) => /:\/\//.test(JSON.stringify(note))),
+    Object.values(items).some(({ reasons }) => reasons),
   ];
   return NAMES.filter((_, at) => wanted[at]);
 }

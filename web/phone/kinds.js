@@ -21,7 +21,7 @@ import { choice } from './choice.js';
  * @property {(saying?: Saying) => void} answer shows a hint, or clears it, and draws the form again
  */
 /** @typedef {{text: string, go: () => void}} Step */
-/** @typedef {{next?: Step, back?: Step, early?: string}} Steps of a form that has several; `early` says what submitting now would make of the rest */
+/** @typedef {{next?: Step, back?: Step, early?: string, send?: string}} Steps of a form that has several; `early` says what submitting now would make of the rest; `send` replaces the Submit button's text */
 /** @typedef {{root: HTMLElement, update: (item: Item, ballot: Ballot, seed: string, former: Former) => void, steps?: () => Steps, reset?: () => void}} Paper `steps` as of the last update; `reset` is called once the ballot is submitted */
 /**
  * @typedef {object} Kind
@@ -34,6 +34,7 @@ import { choice } from './choice.js';
  * @property {(i18n: I18n, item: Item, ballot: Ballot) => string} [unused] what the receipt says of points that were not given
  * @property {(ballot: Ballot) => Ballot} [finished] what is sent, where a draft holds more
  * @property {(i18n: I18n, ballot: Ballot) => string} [growing] a ballot that is sent while it grows: what of it is counted
+ * @property {(i18n: I18n) => import('./results/figures.js').Figure} [createFigure] its result, if the results module has none for it
  * @property {Record<string, string>} [verbs] where "vote" and "abstain" are not what people do here: the page's keys, and those that are said instead
  */
 
@@ -45,6 +46,6 @@ export const partOf = (form = '') => (form in HERE ? '' : form === 'dots' ? 'poi
 
 /** @param {import('./late.js').Late} late @returns {(item: Item) => Kind|null} null until it is there */
 export const kindsOf = (late) => (item) => {
-  const form = item.form?.ballot ?? '';
+  const form = item.params?.reasons ? 'reasons' : (item.form?.ballot ?? '');
   return HERE[form] ?? (late.get(partOf(form)) ?? late.get(form))?.kindOf(item) ?? null;
 };

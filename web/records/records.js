@@ -8,7 +8,7 @@
 //   [data-item], [data-round]  on a round's card; [data-verdict] on its line: right, wrong; [data-secrecy] on its badge
 //   [data-fact]    ballots, abstained, turnout, check; [data-option] on a row of the result
 
-import { words } from '#words/core+result+sheet+notices+notice_details+pages+costs+plan+downloads+records';
+import { words } from '#words/core+result+sheet+notices+notice_details+pages+costs+plan+downloads+reasons+records';
 import { script } from '#worker/records/verify_worker.js';
 import { runJob } from '../recount/worker.js';
 import { setAttr } from '../shared/dom.js';

@@ -144,7 +144,7 @@ export function createRoundCard(i18n, files, chart) {
     decision.update(item, hasVerdict(item, tally) && !group_work ? tally : null);
     setShown(outcome.root, voted);
     if (voted) outcome.update(item, tally, state_of === 'closed');
-    written.update(item, result, round);
+    written.update(item, result, round, state.items[item.params?.reasons?.vote ?? '']);
     why.update(voted ? tally?.explained : null);
     setShown(remarks, voted);
     keyed(

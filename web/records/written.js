@@ -4,6 +4,7 @@ import { costText, dateText } from '../shared/answers.js';
 import { el, setShown, setWords } from '../shared/dom.js';
 import { inDigits } from '../shared/numbers.js';
 import { costOf, projectsOf, questionsOf } from '../shared/projects.js';
+import { asksForReasons, readCategory } from '../shared/reasons.js';
 import { isCards, othersIn, stacksIn } from '../shared/stacks.js';
 
 /** @typedef {import('../shared/wire.js').Item} Item */
@@ -23,12 +24,22 @@ export function createWritten(i18n) {
   const root = el('ol', { class: 'written' });
   let drawn = /** @type {unknown[]} */ ([]);
 
+  /** Of the vote that reasons are about. @type {import('../shared/wire.js').Option[]} */
+  let options = [];
+
+  /** @param {string} category of a reason */
+  function reasonNames(category) {
+    const { side, option } = readCategory(category),
+      text = options.find(({ id }) => id === option)?.text;
+    return [text ? i18n.pick(text).text : i18n.t('reasons_removed'), i18n.t(`reasons_${side}`)];
+  }
+
   /** @param {Item} item @param {Result} result @param {string} term */
   function categoryLine(item, result, term) {
     const ids = result.categories?.[term] ?? [],
-      names = (item.params?.categories ?? [])
-        .filter(({ id }) => ids.includes(id))
-        .map(({ name }) => i18n.pick(name).text);
+      names = asksForReasons(item)
+        ? ids.flatMap(reasonNames)
+        : (item.params?.categories ?? []).filter(({ id }) => ids.includes(id)).map(({ name }) => i18n.pick(name).text);
     return names.length === 0
       ? null
       : el('p', { class: 'small', 'data-categories': ids.join(' ') }, el('bdi', null, names.join(' · ')));
@@ -85,9 +96,10 @@ export function createWritten(i18n) {
 
   return {
     root,
-    /** @param {Item} item @param {Result|null} result @param {number} round */
-    update(item, result, round) {
-      const now = [item, result, i18n.lang, i18n.digits];
+    /** @param {Item} item @param {Result|null} result @param {number} round @param {Item} [source] the vote that reasons are about */
+    update(item, result, round, source) {
+      const now = [item, result, source, i18n.lang, i18n.digits];
+      options = source?.options ?? [];
       if (now.every((each, at) => each === drawn[at])) return;
       drawn = now;
       if (!result || !isWritten(item)) root.replaceChildren();

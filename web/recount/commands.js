@@ -55,7 +55,7 @@ export function act(book, context, entry, code) {
         check: code(),
         attendance: attendanceAtClose(context, one, entry.voters),
       });
-      if (one.sealed) prepareOpening(one, context.limit);
+      if (one.sealed) prepareOpening(one, item.params.reasons ? 1 : context.limit);
     };
   switch (entry.type) {
     case 'open':
@@ -317,7 +317,8 @@ function change(book, context, what) {
   Object.assign(context, head);
   book.title = what.title ?? book.title;
   if (items) book.items = new Map(items.map((/** @type {Item} */ item) => [item.id, item]));
-  else for (const item of old) if (!book.settled.has(item.id)) item.params = weighed(item.own, head.weights);
+  else
+    for (const item of old) if (!book.settled.has(item.id)) item.params = weighed(item.method, item.own, head.weights);
   return null;
 }
 
@@ -353,8 +354,9 @@ function amend(item, entry) {
   return null;
 }
 
-/** A vote that says nothing of its own about weights has those of the groups. @param {Record<string, any>} own @param {Record<string, string>} weights */
-const weighed = (own, weights) => (Object.keys(weights).length > 0 ? { group_weights: weights, ...own } : own);
+/** A vote that says nothing of its own about weights has those of the groups. Numbers are never weighted. @param {string} method @param {Record<string, any>} own @param {Record<string, string>} weights */
+const weighed = (method, own, weights) =>
+  method !== 'number' && Object.keys(weights).length > 0 ? { group_weights: weights, ...own } : own;
 
 /** A parameter that is null counts as absent, but null weights still replace those of the groups. @param {Record<string, any>} params */
 function ownParams(params) {
@@ -376,7 +378,7 @@ export function made(what, weights) {
     title: what.title,
     options,
     method: what.method ?? '',
-    params: weighed(own, weights),
+    params: weighed(what.method, own, weights),
     own,
     decides: what.decides ?? undefined,
     in_favour: what.in_favour ?? undefined,

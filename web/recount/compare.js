@@ -2,7 +2,7 @@
 
 import { officialRound } from './commands.js';
 import { mismatches } from './differences.js';
-import { METHODS } from './method_table.js';
+import { METHODS } from '../shared/question_types.js';
 import { own } from './numbers.js';
 import { describeRound, votesOf } from './results.js';
 import { ballotsOf } from './round.js';

@@ -1,11 +1,11 @@
 // Compares what a page displays with the log. Every member is compared unless NOT_DISPLAYED exempts it, so that a member which the
 // server gains later fails verification until it is compared or listed. Pure.
 
-import { chartLayoutOf } from './chart_layout.js';
+import { chartLayoutOf } from '../shared/chart_layout.js';
 import { officialRound } from './commands.js';
 import { compareVote } from './compare.js';
 import { mismatches } from './differences.js';
-import { ballotFormOf, decides, METHODS } from './method_table.js';
+import { decides, METHODS } from '../shared/question_types.js';
 import { votesOf } from './results.js';
 
 /** @typedef {import('./compare.js').Difference} Difference */
@@ -24,7 +24,7 @@ export const NOT_DISPLAYED = {
     // For preparing the workshop.
     'speaker_note outdated originals carries based_on settled',
     // For running the vote on phones and the projector.
-    'shuffle results batch seconds ends then covered previous chart',
+    'shuffle results batch seconds ends then covered previous chart reasons',
     // For the plan and the documents, which are not verified here.
     'role roles assumed_role priorities implied_motion',
   ),
@@ -49,13 +49,14 @@ const differencesOf = (expected, displayed) =>
 
 /** The vote as the log has it. @param {Item} item @returns {Members} */
 function expectedVote(item) {
-  const { form, unit, has_shares } = METHODS[item.method],
+  const { ballot, form, unit, has_shares } = METHODS[item.method],
+    chart = chartLayoutOf(item.method, item.own ?? {}, item.options.length, decides(item) && !item.approving),
     last = item.rounds[item.rounds.length - 1];
   return {
     ...without(item.agenda, ['params', 'options']),
     ...{ kind: 'vote', title: item.title, options: item.options, secrecy: item.secrecy, runoff_of: item.runoff_of },
     params: item.own,
-    form: { ballot: ballotFormOf(item.method), result: form, unit, shares: has_shares, chart: chartLayoutOf(item) },
+    form: { ballot, result: form, unit, shares: has_shares, chart },
     ...{ decides: decides(item), in_favour: item.approving, stands: officialRound(item)?.round },
     ...{ status: last.status, round: last.round, check: last.check, revealed: !!last.is_revealed },
   };
@@ -87,7 +88,11 @@ function roundDifferences(round, listed, { record, tally }) {
       { ...without(listed, [...in_tally, ...NOT_DISPLAYED.record]), stacks: round.merged },
       without(record, NOT_DISPLAYED.record),
     ),
-    ...differencesOf(without(of_tally, exempt), without(tally, [...NOT_DISPLAYED.tally, ...exempt])),
+    // A long result says that it is no longer short once the rest has been fetched.
+    ...differencesOf(
+      without({ ...of_tally, short: false }, exempt),
+      without({ short: false, ...tally }, [...NOT_DISPLAYED.tally, ...exempt]),
+    ),
   ];
 }
 

@@ -1,6 +1,6 @@
 // What a round decided: from its result to the options that it adopts.
 
-import { METHODS, decides } from './method_table.js';
+import { METHODS, decides } from '../shared/question_types.js';
 import { Fraction, whole, zero } from './methods/count.js';
 import { exact, own } from './numbers.js';
 import { ballotsOf, eligibleOf, handsOf } from './round.js';

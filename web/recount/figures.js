@@ -1,5 +1,6 @@
 // The figures that pages and documents show of a result: its headline, the line of each option, and one figure for each group.
 
+import { numberSheet } from './histogram.js';
 import { whole, zero } from './methods/count.js';
 import { exact, own } from './numbers.js';
 import { names, readOutcomes, say } from './outcomes.js';
@@ -155,6 +156,11 @@ export function sheetOf(item, result, decision, is_closed) {
     // A committee does not rank those who were not elected, so they follow in the order of their approvals.
     byApprovals = (/** @type {string} */ a, /** @type {string} */ b) =>
       exact(own(result.approvals, b)).compare(exact(own(result.approvals, a)));
+  if (outcomes.form === 'histogram') {
+    const sheet = numberSheet(item, result),
+      says = headline(item, outcomes, decision).flatMap((one) => (one.say === 'opinion' ? sheet.says : one));
+    return { ...sheet, says: is_closed ? says : [] };
+  }
   return {
     says: is_closed ? headline(item, outcomes, decision) : [],
     lines: outcomes.tiers
@@ -183,6 +189,7 @@ export function groupFigures(item, result) {
   };
   return item.options.map(({ id }) => {
     if (result.turnout.counted === '0') return [null, 0];
+    if (form === 'histogram') return [score(id), 0];
     if (form === 'grades') return figure(outcomes.grade(id), score(id), high);
     if (form === 'budget') return figure(score(id), score(id), result.turnout.counted);
     if (form === 'ratings' || form === 'estimates') {

@@ -1,6 +1,6 @@
 // What a result says of each option, as the cells that the headline, the chart and the tables share.
 
-import { METHODS } from './method_table.js';
+import { METHODS } from '../shared/question_types.js';
 import { sum, whole, zero } from './methods/count.js';
 import { exact, own } from './numbers.js';
 

@@ -1,6 +1,6 @@
 // The facilitator's commands on written responses: hiding, merging and moving them to another category.
 
-import { termOf } from './methods/count.js';
+import { isReasonCategory, termOf } from './methods/count.js';
 import { own } from './numbers.js';
 import { countRound } from './round.js';
 import { isHidden } from './sealed.js';
@@ -10,9 +10,17 @@ const TEXTS_MAX = 100;
 /** @typedef {import('./replay.js').Item} Item */
 /** @typedef {import('./replay.js').Round} Round */
 
+/** Of a text that a command names. That of a reason begins with its category. @param {Item} item @param {string} text */
+function termNamed({ params: { reasons, languages, merge_ta_marbuta } }, text) {
+  const category = reasons ? text.split(' ')[0] : '',
+    term = termOf(text.slice(category.length), languages, merge_ta_marbuta);
+  if (!reasons) return term;
+  return term !== '' && isReasonCategory(category) ? `${category} ${term}` : '';
+}
+
 /** `cover` and `uncover`. @param {Item} item @param {any} entry @returns {string | null} why it is refused */
 export function hideResponse(item, { type, word, text }) {
-  const term = item.method === 'words' ? termOf(word ?? '', item.params.languages, item.params.merge_ta_marbuta) : '';
+  const term = item.method === 'words' ? termNamed(item, word ?? '') : '';
   if (term === '' || (type === 'cover' ? !text : !item.hidden.has(term))) return 'bad-act';
   item.hidden[type === 'cover' ? 'add' : 'delete'](term);
   return null;
@@ -33,17 +41,14 @@ export function arrangeResponses(item, { type, round: number = item.rounds.lengt
   if (!round || item.method !== 'words' || options.length > TEXTS_MAX) return 'bad-act';
   const is_allowed =
     type === 'categorise'
-      ? !isHidden(item, round) && item.params.categories?.some((/** @type {{id: string}} */ { id }) => id === category)
+      ? !isHidden(item, round) &&
+        (item.params.reasons
+          ? isReasonCategory(category)
+          : item.params.categories?.some((/** @type {{id: string}} */ { id }) => id === category))
       : round.status === 'closed';
   if (!is_allowed) return 'bad-act';
   const written = (round.terms ??= new Set(Object.keys(countRound(item, round, undefined, { hidden: null }).scores))),
-    terms = [
-      ...new Set(
-        /** @type {string[]} */ (options).map((text) =>
-          termOf(text, item.params.languages, item.params.merge_ta_marbuta),
-        ),
-      ),
-    ];
+    terms = [...new Set(/** @type {string[]} */ (options).map((text) => termNamed(item, text)))];
   if (terms.length < (type === 'merge' ? 2 : 1) || terms.some((term) => !written.has(term) || item.hidden.has(term)))
     return 'bad-act';
   if (type === 'merge') round.merged = merge(round.merged, terms);

@@ -1,12 +1,13 @@
 // The results that a replayed log gives, in the layout of the server's results route.
 
 import { attendanceOf, turnoutBases } from './attendance.js';
-import { HEAD_TO_HEAD_OPTIONS_MAX } from './chart_layout.js';
+import { HEAD_TO_HEAD_OPTIONS_MAX } from '../shared/chart_layout.js';
 import { officialRound } from './commands.js';
 import { decisionOf } from './decision.js';
 import { groupFigures, sheetOf } from './figures.js';
 import { nameGroups, shownGroups } from './groups.js';
-import { decides } from './method_table.js';
+import { decides } from '../shared/question_types.js';
+import { withholdNumbers } from './histogram.js';
 import { applyCategories, mergedIn } from './responses.js';
 import { ballotsOf, channelsOf, countRound, shiftOf, total } from './round.js';
 import { isHidden } from './sealed.js';
@@ -29,9 +30,10 @@ function keepNamedPairs({ measures }, named) {
   );
 }
 
-/** @param {Item} item @param {Round} round @param {import('./groups.js').ShownGroup} group @param {Map<string, number>} present */
-function describeGroup(item, round, { id, groups, ballots }, present) {
+/** @param {Item} item @param {Round} round @param {import('./groups.js').ShownGroup} group @param {Map<string, number>} present @param {number} limit */
+function describeGroup(item, round, { id, groups, ballots }, present, limit) {
   const result = countRound(item, round, groups);
+  withholdNumbers(item, result, { limit, is_group: true });
   removeHeadToHead(result);
   keepNamedPairs(result, []);
   applyCategories(round, result);
@@ -52,6 +54,7 @@ function describeResult({ context }, item, round, present, lists) {
     result = countRound(item, round),
     merged = mergedIn(round, result),
     shift = shiftOf(item, round);
+  withholdNumbers(item, result, { limit: context.limit, is_closed: round.status === 'closed' });
   result.decision = decisionOf(item, round, result);
   if (shift) result.shift = shift;
   if (merged.length > 0) result.merged = merged;
@@ -68,7 +71,7 @@ function describeResult({ context }, item, round, present, lists) {
       ...sheetOf(item, ranked, result.decision, round.status === 'closed'),
       figures: groups.length > 0 ? groupFigures(item, result) : undefined,
     },
-    groups: groups.map((group) => describeGroup(item, round, group, present)),
+    groups: groups.map((group) => describeGroup(item, round, group, present, context.limit)),
   };
 }
 

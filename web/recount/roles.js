@@ -1,6 +1,6 @@
 // The entry `role`, which changes how a result is worded and never how it is counted.
 
-import { METHODS, decides } from './method_table.js';
+import { METHODS, decides } from '../shared/question_types.js';
 
 /** @typedef {import('./replay.js').Item} Item */
 
@@ -8,7 +8,7 @@ const QUADRANTS = 'opportunities,strengths,threats,weaknesses';
 
 /** @param {Item} item @param {string} role @param {string} [approving] of a motion */
 function fits(item, role, approving) {
-  if (item.runoff_of || item.method === 'sheets') return false;
+  if (item.runoff_of || item.method === 'sheets' || item.params.reasons) return false;
   if (item.in_favour) return role === 'motion' && approving === item.in_favour;
   switch (role) {
     case 'poll':
@@ -26,7 +26,7 @@ function fits(item, role, approving) {
     case 'funding':
       return decides(item) && METHODS[item.method].form === 'budget';
     default:
-      return ['volunteers', 'priorities', 'projects'].includes(role) && item.method !== 'words';
+      return ['volunteers', 'priorities', 'projects'].includes(role) && !['words', 'number'].includes(item.method);
   }
 }
 

@@ -198,6 +198,7 @@ export function tablesOf(outcomes, funded) {
       return [table(outcomes, 'result', [['mean_rank', score]], n === null ? [] : [say('kendall_w', { n })])];
     }
     case 'sheets':
+    case 'histogram': // histogram.js has its tables
       return [];
   }
 }

@@ -7,4 +7,4 @@ export const isBars = ({ form }) => form?.result === 'sums';
 
 /** Whether what a group says of an option is a place in its own ranking, which needs a word. @param {Item} item */
 export const arePlaces = ({ form }) =>
-  !form?.shares && !['ratings', 'estimates', 'grades', 'budget'].includes(form?.result ?? '');
+  !form?.shares && !['ratings', 'estimates', 'grades', 'budget', 'histogram'].includes(form?.result ?? '');

@@ -8,9 +8,9 @@ import { itemsInOrder } from './store.js';
 /** @param {Vote} vote @returns {Purpose} */
 export const purposeOf = ({ decides, in_favour }) => (!decides ? 'poll' : in_favour ? 'motion' : 'selection');
 
-/** An anonymous poll has its check code only where a log is verified. @param {Vote & {method?: string, secrecy?: string}} vote */
-export const showsCheckCode = ({ decides, method, secrecy }) =>
-  !!decides || method === 'sheets' || secrecy === 'secret' || secrecy === 'named';
+/** An anonymous poll has its check code only where a log is verified. @param {Vote & {method?: string, secrecy?: string, role?: string}} vote */
+export const showsCheckCode = ({ decides, method, secrecy, role }) =>
+  !!decides || method === 'sheets' || (secrecy === 'secret' && role !== 'reasons') || secrecy === 'named';
 
 /** The recorded role, or the one that the server assumes. @param {import('./wire.js').Item} item */
 export const roleOf = ({ role, assumed_role }) => role ?? assumed_role;

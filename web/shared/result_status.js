@@ -11,11 +11,15 @@ export const isWithheld = (tally) => tally?.result?.decision?.is === 'withheld';
 
 /** The same before the reveal, when the room knows only the turnout of the closed round. @param {State} state @param {Item | null} item @param {MaybeTally} tally */
 export const staysHidden = ({ workshop }, item, tally) =>
-  item?.secrecy === 'secret' && !!tally?.ballots && tally.ballots < (workshop?.group_limit ?? 1);
+  item?.secrecy === 'secret' &&
+  !item.params?.reasons &&
+  !!tally?.ballots &&
+  tally.ballots < (workshop?.group_limit ?? 1);
 
-/** Whether ballots count by the weight of their group. @param {{params?: Record<string, any>} | null} item @param {import('./wire.js').Group[]} groups of the workshop */
+/** Whether ballots count by the weight of their group. @param {{method?: string, params?: Record<string, any>} | null} item @param {import('./wire.js').Group[]} groups of the workshop */
 export function isWeighted(item, groups) {
   const { group_weights, group_mode } = item?.params ?? {};
+  if (item?.method === 'number') return false;
   if (group_mode === 'share') return true;
   return group_weights === undefined
     ? groups.some((group) => group.weight !== undefined)

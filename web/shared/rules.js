@@ -52,7 +52,12 @@ const BALLOTS = {
   budget: (i18n, { budget, money }) => [
     budget && i18n.t('rule_budget', { budget: withCurrency(amount(i18n, budget), { money }) }),
   ],
-  texts: (i18n, { max_words }) => [max_words && i18n.t('rule_words', { n: max_words })],
+  texts: (i18n, { max_words, reasons }) => [
+    reasons ? methodName(i18n, 'reasons') : max_words && i18n.t('rule_words', { n: max_words }),
+  ],
+  number: (i18n, { min = 0, max }) => [
+    max !== undefined && i18n.t('rule_number', { min: Number(min), max: Number(max) }),
+  ],
 };
 
 /** Results that the ballot alone does not explain. @type {readonly (string|undefined)[]} */

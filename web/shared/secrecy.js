@@ -1,7 +1,7 @@
 // Who may know of a ballot whose it is: chosen before a vote opens, locked afterwards. An item that says nothing is pseudonymous.
 
 /** @typedef {import('./wire.js').Secrecy} Secrecy */
-/** @typedef {{kind?: string, secrecy?: Secrecy, status?: string}} Item */
+/** @typedef {{kind?: string, secrecy?: Secrecy, status?: string, role?: string}} Item */
 
 /** @type {readonly Secrecy[]} */
 export const SECRECIES = ['secret', 'pseudonymous', 'named'];
@@ -15,5 +15,7 @@ export const isSealed = (item) => secrecyOf(item) === 'secret' && item?.status =
 /** What the badge of a vote says; nothing on a pseudonymous one, which is the rule. @param {import('./i18n.js').I18n} i18n @param {Item|null|undefined} item */
 export function badgeText(i18n, item) {
   const secrecy = secrecyOf(item);
-  return item?.kind === 'vote' && secrecy !== 'pseudonymous' ? i18n.t(`secrecy_${secrecy}`) : '';
+  return item?.kind === 'vote' && secrecy !== 'pseudonymous' && item.role !== 'reasons'
+    ? i18n.t(`secrecy_${secrecy}`)
+    : '';
 }

@@ -76,16 +76,21 @@ export function tablesOf(i18n, item, tally, how) {
   // What voters wrote is counted without its capitals and marks.
   const spelt = new Map(Object.entries(tally?.result?.spellings ?? {})),
     chart = chartOf(item, tally, how),
+    ranges = chart.kind === 'histogram' ? (tally?.sheet?.lines?.slice(1) ?? []) : [],
     charted = new Map(chart.rows.map((row, at) => [row.id, { row, at }])),
     placeOf = (/** @type {string} */ id) => charted.get(id)?.at ?? charted.size,
     options = item.options ?? [];
+  for (const { id, notes = [] } of ranges) spelt.set(id, saidText(i18n, item, notes[0]));
   return (tally?.sheet?.tables ?? [])
     .map((table, at) => (at === 0 ? withValues(table, chart) : table))
     .map((table) => withRoundedShares(i18n, table, item))
     .map(({ caption, heads, rows, remarks = [] }) => ({
       name: i18n.t(caption),
       caption: `${i18n.pick(item.title).text}. ${i18n.t(caption)}`,
-      head: [i18n.t('option'), ...heads.map((head) => cellText(i18n, item, head))],
+      head: [
+        ranges.length > 0 ? i18n.t(caption) : i18n.t('option'),
+        ...heads.map((head) => cellText(i18n, item, head)),
+      ],
       // A head-to-head table has its rows in the order of its columns.
       lines: (caption === 'duels_table' ? rows : [...rows].sort(([a], [b]) => placeOf(a) - placeOf(b))).map(
         ([id, ...values]) => {

@@ -59,14 +59,19 @@ export const BYE = 'bye';
 /** @typedef {{strengths?:Line[], weaknesses?:Line[], opportunities?:Line[], threats?:Line[]}} Lines */
 /** @typedef {'waiting'|'open'|'closed'} Status */
 /** @typedef {'secret'|'pseudonymous'|'named'} Secrecy who may know of a ballot whose it is */
-/** @typedef {'choice'|'approval'|'dots'|'points'|'ranking'|'scores'|'matrix'|'pairs'|'budget'|'texts'|'sheets'} BallotForm */
-/** @typedef {'sums'|'ratings'|'grades'|'estimates'|'matrix'|'duels'|'rounds'|'budget'|'committee'|'concordance'|'words'|'sheets'} ResultForm */
+/** @typedef {'choice'|'approval'|'dots'|'points'|'ranking'|'scores'|'matrix'|'pairs'|'budget'|'texts'|'sheets'|'number'} BallotForm */
+/** @typedef {'sums'|'ratings'|'grades'|'estimates'|'matrix'|'duels'|'rounds'|'budget'|'committee'|'concordance'|'words'|'sheets'|'histogram'} ResultForm */
 /** @typedef {{ballot:BallotForm, result:ResultForm, unit:string, shares:boolean, chart?:ChartLayout}} Form `unit` is a key of the words `sheet`; with `shares` a score is a share of the base */
-/** @typedef {{kind:'bars'|'diverging'|'range'|'plane'|'terms'|'none', unit:string, ranked:boolean, scale?:[Wire, Wire]}} ChartLayout `ranked`: once it is closed; `scale`: the values at the start and the end of a track */
+/** @typedef {{kind:'bars'|'diverging'|'range'|'plane'|'terms'|'none'|'histogram', unit:string, ranked:boolean, scale?:[Wire, Wire]}} ChartLayout `ranked`: once it is closed; `scale`: the values at the start and the end of a track */
 /** @typedef {{phone?:number, hands?:number, tablet?:number}} Channels how the ballots came; absent where all came by phone */
 /** @typedef {{round:number, status:Status, ballots:number, check?:string, seen?:boolean, void?:T, void_options?:Record<string, T>, excluded?:number, opened?:true, reopened?:true, edited?:{before:string, after:string}[], stacks?:string[][], hands?:Record<string, number>, channels?:Channels, notices?:Notice[], basis?:string, voted_on?:Record<string, number>}} Round `seen`: the room knows its result; `stacks`: texts that mean the same, the speaker first; `hands`: raised ones by option */
+/** @typedef {{text: string, count: number}} Reason */
+/** @typedef {{id: string, text: T, for?: Reason[], against?: Reason[], more?: {for?: number, against?: number}}} OptionReasons `more`: how many are left out */
+/** @typedef {{vote: string, options?: string[], round?: number, optional?: boolean}} ReasonsRequest `round`: of that vote, which is to follow */
 /**
  * @typedef {object} Params
+ * @property {ReasonsRequest} [reasons]
+ * @property {number} [decimals]
  * @property {number} [seats]
  * @property {string} [tie_break]
  * @property {string} [majority]
@@ -134,6 +139,7 @@ export const BYE = 'bye';
  * @property {number} [stands] the round whose result is that of the item
  * @property {{word:string, text:T}[]} [covered] words that were taken down, for those who may show them again
  * @property {boolean} [shuffle]
+ * @property {OptionReasons[]} [reasons] of a request for reasons, or on phones of a vote that has some
  * @property {{date: string, ranks: Record<string, number>}} [previous] its options' ranks at the group's last workshop; not on phones
  * @property {'columns'|'bars'|'donut'} [chart] automatic if absent, or if it does not suit the method
  * @property {'live'|'hidden'} [results] what a round begins with
@@ -265,7 +271,7 @@ export const BYE = 'bye';
 /** @typedef {{type?:'room', connected:number, voters:number, people?:number, voted:number, here?:number, item?:string, saving:boolean, behind?:number, locked?:true, cut_off?:Record<string, number>, rush?:{voters:number, seconds:number, since:number}, full?:{connected:number, largest:number, from:string}, groups?:RoomGroup[], cards?:CardTotals, walls?:[number, number][], shown?:number, last?:number}} Room `walls`: how large each open one is; `shown`: for them, since when their picture is there; `last`: when the newest ballot came */
 /** @typedef {{winner:string, loser:string}|{tie:string[]}|{skip:string[]}} Pair */
 /** @typedef {{what?:string, lead?:string, with?:string, step?:string, by?:string, cost?:string, sign?:string}} Project what a table wrote down of one */
-/** @typedef {{choice?:string, approve?:string[], points?:Record<string, number>, scores?:Record<string, any>, ranking?:(string|string[])[], pairs?:Pair[], words?:string[], categories?:string[], table?:string, after?:number, seen?:number, ids?:number[], sheets?:Project[], withheld?:true}} Ballot `{}` abstains; `withheld`: a secret one that this phone did not cast */
+/** @typedef {{choice?:string, approve?:string[], points?:Record<string, number>, scores?:Record<string, any>, ranking?:(string|string[])[], pairs?:Pair[], words?:string[], categories?:string[], number?:string|number, table?:string, after?:number, seen?:number, ids?:number[], sheets?:Project[], withheld?:true}} Ballot `{}` abstains; `withheld`: a secret one that this phone did not cast */
 /** @typedef {{key:string, bytes:number}} BallotKey the public key of an open secret round, and the length to which its ballots are padded */
 /** @typedef {{round:number, id:string, ballot:Ballot, entry?:number, code?:string, edits?:{seen:number, projects:(ProjectEdit|null)[]}}} Mine `edits`: the facilitator's, to a table's sheet */
 /** @typedef {Partial<Record<keyof Project, Record<string, string>>>} Translations by question, then by language */

@@ -1,5 +1,6 @@
 // The projector's root component, which picks the view for a scene.
 
+import { asksForReasons } from '../shared/reasons.js';
 import { isCards } from '../shared/stacks.js';
 import { addressWidth } from './address_width.js';
 import { Overlays } from './components/overlays.jsx';
@@ -11,6 +12,7 @@ import { JoinView } from './views/join_view.jsx';
 import { PlanView } from './views/plan_view.jsx';
 import { PosterView } from './views/poster_view.jsx';
 import { QuestionView, QuestionsView } from './views/questions_view.jsx';
+import { ReasonsView } from './views/reasons_view.jsx';
 import { ResultsView } from './views/results_view.jsx';
 import { DeckView, SlideView } from './views/slide_view.jsx';
 import { TablesView } from './views/tables_view.jsx';
@@ -29,6 +31,7 @@ const VIEWS = {
   hidden: BallotView,
   envelopes: EnvelopesView,
   results: ResultsView,
+  reasons: ReasonsView,
   groups: GroupsView,
   tables: TablesView,
   poster: PosterView,
@@ -36,8 +39,10 @@ const VIEWS = {
 };
 
 /** Live and final results are one view, so that bars slide into rank at the close. @param {Scene} scene */
-const viewOf = ({ view, item }) =>
-  view === 'closed' ? 'results' : view === 'hidden' && isCards(item) ? 'envelopes' : view;
+function viewOf({ view, item }) {
+  if (view === 'closed' || view === 'results') return asksForReasons(item) ? 'reasons' : 'results';
+  return view === 'hidden' && isCards(item) ? 'envelopes' : view;
+}
 
 /** A view is mounted again when this changes. @param {Scene} scene */
 export const keyOf = (scene) => `${viewOf(scene)}/${scene.item?.id ?? ''}/${scene.round ?? ''}`;

@@ -4,6 +4,7 @@
 import { asItStands } from '../shared/annulled.js';
 import { secrecyOf } from '../shared/secrecy.js';
 import { isByTables, projectsOf } from '../shared/projects.js';
+import { optionsWithReasons } from '../shared/reasons.js';
 import { isCards } from '../shared/stacks.js';
 import { stageItem, tallyOf } from '../shared/store.js';
 
@@ -117,13 +118,20 @@ function voteScene(state, item, round) {
   };
 }
 
-/** The projects that are shown one by one, once the tables have finished. @param {Scene} scene */
-export const postersOf = ({ item, status, tally }) =>
-  item && isByTables(item) && status === 'closed' ? projectsOf(item, tally?.result).map(({ id }) => id) : [];
+/** What follows the first screen one by one: the projects once the tables have finished, or the further options with reasons. @param {Scene} scene */
+export function postersOf({ item, status, tally }) {
+  if (!item || status !== 'closed') return [];
+  const all = isByTables(item) ? projectsOf(item, tally?.result) : optionsWithReasons(item).slice(1);
+  return all.map(({ id }) => id);
+}
 
 /** What people have done who are in the first of those numbers: a key of words. @param {Scene} scene */
 export const turnoutKey = ({ item, status }) =>
-  isCards(item) || item?.form?.result === 'words' ? 'answered' : status === 'open' ? 'of_here' : 'voted';
+  isCards(item) || ['words', 'histogram'].includes(item?.form?.result ?? '')
+    ? 'answered'
+    : status === 'open'
+      ? 'of_here'
+      : 'voted';
 
 /**
  * The two numbers of "87 of 142 have voted". While a vote is open they are of those who are here now, so that nobody who went home

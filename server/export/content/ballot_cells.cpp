@@ -1,6 +1,9 @@
 #include "server/export/content/ballot_cells.hpp"
 
+#include "server/record/counting/number.hpp"
+
 #include <sawt/canonical.hpp>
+#include <sawt/reasons.hpp>
 
 #include <nlohmann/json.hpp>
 
@@ -102,6 +105,7 @@ std::vector<std::vector<std::string>> ballot_numbers(const item& vote, const mar
     std::vector<std::vector<std::string>> numbers(
         numbers_per_option(vote), std::vector<std::string>(vote.options.size()));
     if (as == ballot_form::pairs || as == ballot_form::texts) return numbers;
+    if (as == ballot_form::number) return {{answered_number(says)}};
     for (const mark& one : says.options)
         if (one.axis < numbers.size() && one.option < vote.options.size())
             numbers[one.axis][one.option] = std::to_string(as == ballot_form::ranking ? one.value + 1 : one.value);
@@ -128,7 +132,7 @@ reading read_as_written(const item& vote, std::string_view ballot) {
     reading read = vote.rule->read(says);
     if (form_of(vote) != ballot_form::texts) return read;
     read.says.words.clear();
-    const bool has_categories = !std::exchange(read.says.options, {}).empty();
+    const bool has_categories = !std::exchange(read.says.options, {}).empty() || asks_for_reasons(vote);
     if (const auto texts = says.find("words"); texts != says.end())
         for (std::size_t i = 0; i < texts->size(); ++i) {
             const json& text = (*texts)[i];
@@ -153,6 +157,7 @@ std::string ballot_words(const item& vote, const marks& says, const std::string&
         case ballot_form::dots:
         case ballot_form::points:
         case ballot_form::budget: return value_words(vote, says, language);
+        case ballot_form::number: return name_of(vote, 0, language) + " = " + answered_number(says);
         case ballot_form::texts:
         case ballot_form::sheets: break;
     }

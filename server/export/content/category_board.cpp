@@ -3,6 +3,7 @@
 #include "server/export/content/sheet_text.hpp"
 #include "server/export/words.hpp"
 #include "server/export/html.hpp"
+#include "server/export/content/reasons_text.hpp"
 
 #include <sawt/categories.hpp>
 
@@ -72,6 +73,8 @@ category_board category_board_of(const voice& in, const decision& of) {
 std::string category_names(const voice& in, const decision& of, std::string_view term) {
     std::string names;
     if (at(of.result, {"categories", term}).is_null()) return names;
+    if (asks_for_reasons(of.plan))
+        return reason_category_name(in, of, at(of.result, {"categories", term}).at(0).get<std::string>());
     for (const category& one : categories_of(of.plan))
         if (is_in_category(of, term, one.id))
             names.append(names.empty() ? "" : in(words::and_)).append(in.text(one.name));

@@ -44,7 +44,7 @@ const step* closing_step(
 
 std::vector<named_ballot> named_ballots(const chronicle& of, const item_state& it, const vote_round& round) {
     std::vector<named_ballot> all;
-    if (it.plan.ballots != secrecy::named && !round.is_sealed) return all;
+    if ((it.plan.ballots != secrecy::named && !round.is_sealed) || asks_for_reasons(it.plan)) return all;
     round.ballots.each([&](std::string_view voter, const kept_ballot& kept) {
         if (round.is_sealed) return all.push_back({std::string(voter), std::string(kept.ballot)});
         if (round.excluded.contains(voter)) return;
@@ -115,6 +115,7 @@ decision decision_of(const chronicle& of, const item_state& it, const vote_round
     told.by_name = named_ballots(of, it, round);
     told.stacks = told_stacks(it.plan, round);
     told.why = explain(of.state().plan(), it.plan, merged);
+    if (asks_for_reasons(it.plan)) told.reasons = reasons_in(of.state(), it, round);
     told.is_annulled = !round.annulled.empty();
     for (const auto& [option, reason] : round.annulled_options) told.struck_options.insert(option);
     return told;
@@ -233,6 +234,7 @@ minutes minutes_of(const chronicle& of, utc_seconds now) {
         told.items.push_back(it->plan);
         if (it->rounds.empty()) continue;
         ++number;
+        told.reasons[it->plan.id] = reasons_about(state, it->plan.id, false);
         told.has_weights = told.has_weights || !it->plan.weighting.weights.empty();
         for (const vote_round& round : it->rounds) {
             told.decisions.push_back(decision_of(of, *it, round));

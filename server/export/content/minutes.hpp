@@ -13,6 +13,7 @@
 #include <sawt/plan.hpp>
 #include <sawt/purpose.hpp>
 #include <sawt/workshop.hpp>
+#include <sawt/reasons.hpp>
 
 #include <nlohmann/json.hpp>
 
@@ -82,6 +83,7 @@ struct decision {
     explanation why;
     bool is_annulled = false;
     std::set<std::string, std::less<>> struck_options;  // the ids of annulled options
+    std::vector<option_reasons> reasons;                // of a request for reasons
 
     bool is_void() const { return is_annulled; }
     bool is_void(std::string_view option) const { return struck_options.contains(option); }
@@ -135,6 +137,7 @@ struct minutes {
     std::vector<public_question> questions;  // most votes first
     std::uint64_t withheld_questions = 0;    // pending or hidden
     card_totals cards;
+    std::map<std::string, std::vector<option_reasons>> reasons;  // by the vote that they are about
     image_files images;  // minutes_of leaves this empty, because files are not in the log
 
     const decision* of(std::string_view item, round_number round) const;

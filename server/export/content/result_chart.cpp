@@ -86,6 +86,7 @@ result_chart empty_chart(const voice& in, const decision& of, const std::string&
     result_chart chart;
     chart.title = in.text(of.plan.title);
     chart.unit = unit_text(in, model);
+    if (asks_for_number(of.plan)) chart.unit += " (" + isolated(in.text(of.plan.options.front().text)) + ")";
     chart.label_length = longest_chart_label(in, of);
     const bool has_losers =
         std::ranges::any_of(model.rows, [](const chart_row& row) { return row.role == row_role::not_adopted; });
@@ -160,7 +161,8 @@ std::size_t longest_chart_label(const voice& in, const decision& of) {
 std::vector<result_chart> result_charts(
     const voice& in, const decision& of, const std::string& accent, std::size_t rows_max) {
     const chart_model& model = of.chart;
-    if (!of.has_result() || model.layout.kind == chart_kind::none || model.rows.empty()) return {};
+    if (!of.has_result() || model.layout.kind == chart_kind::none || model.rows.empty() || asks_for_reasons(of.plan))
+        return {};
     const result_chart empty = empty_chart(in, of, accent);
     if (model.layout.kind == chart_kind::terms) return {ideas_chart(in, of, empty, rows_max)};
 

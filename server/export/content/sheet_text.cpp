@@ -2,6 +2,7 @@
 
 #include "server/export/html.hpp"
 #include "server/export/words.hpp"
+#include "server/export/content/reasons_text.hpp"
 
 #include <algorithm>
 
@@ -44,6 +45,8 @@ std::size_t number_of(const decision& of, std::string_view option) {
 
 std::string label_of(const voice& in, const decision& of, std::string_view option) {
     if (const std::size_t number = number_of(of, option); number > 0) return in.text(of.plan.options[number - 1].text);
+    if (const chart_row* range = asks_for_number(of.plan) ? of.chart.find(option) : nullptr)
+        return said(in, of, range->notes.front());
     const auto& spelling = at(of.result, {"spellings", option});
     return in.translation(spelling.is_string() ? spelling.get<std::string>() : std::string(option));
 }
@@ -100,6 +103,8 @@ std::string verdict_text(const voice& in, const item& vote, const nlohmann::json
 
 std::string outcome_text(const voice& in, const decision& of) {
     const std::string text = verdict_text(in, of);
+    if (asks_for_number(of.plan)) return text;
+    if (asks_for_reasons(of.plan) && of.decided.is == verdict::kind::opinion) return reasons_summary(in, of);
     return of.decided.is == verdict::kind::opinion && !text.empty() ? foremost(in, of) + " (" + text + ")" : text;
 }
 
@@ -129,6 +134,8 @@ std::vector<std::string> column_texts(const voice& in, const decision& of, std::
 std::string foremost(const voice& in, const decision& of) {
     constexpr std::size_t named_max = 3;
     if (is_by_tables(of.plan)) return in(words::projects_proposed, rational(at(of.result, {"sheets"}).size()));
+    if (asks_for_number(of.plan)) return verdict_text(in, of);
+    if (asks_for_reasons(of.plan)) return reasons_summary(in, of);
     const auto& lines = of.sheet.lines;
     if (of.plan.as_cards && lines.size() > named_max && lines.front().place == lines.back().place)
         return in(words::different_answers, in.number(lines.size()));

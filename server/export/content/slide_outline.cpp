@@ -7,8 +7,10 @@
 #include "server/export/content/category_board.hpp"
 #include "server/export/content/sheet_text.hpp"
 #include "server/export/text_length.hpp"
+#include "server/export/content/reasons_text.hpp"
 
 #include <algorithm>
+#include <iterator>
 
 namespace sawt::exporting::content {
 
@@ -83,7 +85,10 @@ slide_outline slide_outline_of(const voice& in, const minutes& told) {
     for (const item& one : told.items) {
         if (one.kind == item_kind::slide) slides.emplace_back(presenter_slide_of(in, told, one));
         if (first_swot != told.items.end() && &one == &*first_swot) slides.emplace_back(swot_analysis_of(in, told));
-        if (const decision* vote = told.of(one.id); vote != nullptr && has_slide(told, *vote))
+        const decision* vote = told.of(one.id);
+        if (vote != nullptr && has_slide(told, *vote) && asks_for_reasons(one))
+            std::ranges::move(reasons_parts(in, *vote, quoted_reasons_max), std::back_inserter(slides));
+        else if (vote != nullptr && has_slide(told, *vote))
             slides.emplace_back(vote_slide{vote, is_strategy ? strategy_heading(*vote) : std::nullopt,
                 slide_headline(in, *vote), beside_result(in, *vote), answer_cards(in, *vote), cloud_words(in, *vote)});
         if (last_vote != told.items.rend() && &one == &*last_vote) add_plan_tables(in, plan, slides);

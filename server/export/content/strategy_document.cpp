@@ -10,6 +10,7 @@
 #include "server/export/content/notice_text.hpp"
 #include "server/export/words.hpp"
 #include "server/export/content/participation_text.hpp"
+#include "server/export/content/reasons_text.hpp"
 
 #include <algorithm>
 #include <array>
@@ -102,7 +103,10 @@ strategy_part result_part(
         longest_chart_label(in, of) > long_label_length ? long_label_rows_on_page : chart_rows_on_page;
     std::erase(part.paragraphs, "");
     const std::vector<std::string> responses = written_responses(in, of);
-    if (of.plan.as_cards)
+    if (asks_for_reasons(of.plan)) {
+        part.paragraphs.emplace_back(in(words::reasons_quoted));
+        part.board = reasons_board(in, of);
+    } else if (of.plan.as_cards)
         part.points = responses;
     else
         part.charts = result_charts(in, of, document_accent(told.plan.look.accent), rows);

@@ -5,6 +5,7 @@
 #include "server/export/content/strategy_parts.hpp"
 #include "server/export/words.hpp"
 #include "server/export/content/idea_sources.hpp"
+#include "server/export/content/reasons_text.hpp"
 
 #include <algorithm>
 
@@ -78,6 +79,16 @@ std::string ideas_text(const voice& in, const minutes& told, const plan_objectiv
     for (const std::string& idea : ideas_behind(in, told, *found))  // two spellings may have one translation
         if (std::ranges::count(ideas, isolated(idea)) == 0) ideas.push_back(isolated(idea));
     return ideas.empty() ? "" : in(words::pair, in(words::document_ideas), joined(ideas, " · "));
+}
+
+void add_reasons(const voice& in, const minutes& told, const plan_objective& of, strategy_part& to) {
+    const auto vote = told.reasons.find(of.item);
+    if (vote == told.reasons.end() || !of.annulled.empty()) return;
+    const auto about = std::ranges::find(vote->second, of.option, &option_reasons::option);
+    if (about == vote->second.end()) return;
+    strategy_part quoted = reasons_part(in, *about, quoted_reasons_max);
+    to.paragraphs.push_back(std::move(quoted.paragraphs.front()));
+    to.table = std::move(quoted.table);
 }
 
 strategy_part table_part(const voice& in, word title, std::initializer_list<word> heads, std::vector<int> widths) {
@@ -171,6 +182,7 @@ std::vector<strategy_part> project_chapters(const voice& in, const minutes& told
         part.level = 2;
         part.table = {};
         if (std::string ideas = ideas_text(in, told, of); !ideas.empty()) part.paragraphs.push_back(std::move(ideas));
+        add_reasons(in, told, of, part);
         parts.push_back(std::move(part));
         for (const plan_project& one : of.projects)
             if (!one.is_void) parts.push_back(project_sheet(in, plan, one, told.strategy.now));

@@ -12,7 +12,7 @@ namespace {
 using enum coverage;
 
 // By role, then by document.
-constexpr std::array<std::array<coverage, 4>, 10> coverage_by_role{{
+constexpr std::array<std::array<coverage, 4>, 11> coverage_by_role{{
     // minutes, strategy, combined, strategy slides
     {section, listed, listed, section},    // poll
     {section, omitted, omitted, omitted},  // aside
@@ -24,6 +24,7 @@ constexpr std::array<std::array<coverage, 4>, 10> coverage_by_role{{
     {section, section, section, section},  // priorities
     {section, listed, listed, section},    // projects: the plan shows what it selected
     {section, section, section, section},  // funding
+    {section, listed, listed, section},    // reasons: the objectives quote them
 }};
 
 // The plan does not show what a vote on projects selected if a budget has overruled it, or if it has no projects.

@@ -7,6 +7,7 @@
 #include "server/export/html/report_parts.hpp"
 #include "server/export/content/sheet_text.hpp"
 #include "server/export/words.hpp"
+#include "server/export/content/reasons_text.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -114,7 +115,7 @@ std::string table_html(const voice& in, const decision& of, std::string_view cap
     const std::vector<sheet_row>& rows, std::span<const column> columns) {
     std::string html = "<table class=\"result\">" +
         (caption.empty() ? "" : "<caption>" + escaped(caption) + "</caption>") + "<thead><tr><th scope=\"col\">" +
-        escaped(in(words::option)) + "</th>";
+        escaped(asks_for_number(of.plan) ? "" : in(words::option)) + "</th>";
     for (const column& one : columns)
         html += "<th scope=\"col\"" + attribute("class", one.looks) + ">" + one.head + "</th>";
     html += "</tr></thead><tbody>";
@@ -211,6 +212,8 @@ std::string group_notes(const voice& in, const minutes& told, const decision& of
 std::string result_tables(const voice& in, const minutes& told, const decision& of) {
     const auto& tables = of.sheet.tables;
     if (!of.has_result() || tables.empty()) return {};
+    if (asks_for_reasons(of.plan))
+        return "<p>" + escaped(in(words::reasons_quoted)) + "</p>" + category_board_html(reasons_board(in, of));
     if (of.plan.options.empty()) {
         const std::string went = ideas(in, told, of);
         if (const category_board board = category_board_of(in, of); !board.fields.empty())
@@ -223,7 +226,8 @@ std::string result_tables(const voice& in, const minutes& told, const decision& 
         // A head-to-head table has its rows in the order of its columns.
         const bool is_first = &ranked == &tables.front();
         const sheet_table table = ranked.caption == "duels_table" ? ranked : in_chart_order(ranked, of.chart);
-        std::vector<column> columns = is_first ? chart_columns(in, of, table, accent) : std::vector<column>{}, groups;
+        const bool has_chart = asks_for_number(of.plan) ? !is_first : is_first;
+        std::vector<column> columns = has_chart ? chart_columns(in, of, table, accent) : std::vector<column>{}, groups;
         std::ranges::move(columns_of(in, of, table), std::back_inserter(columns));
         if (is_first) groups = group_columns(in, told, of, table);
         const bool side_by_side = width_of(columns) + width_of(groups) <= across_max;

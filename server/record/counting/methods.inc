@@ -16,6 +16,7 @@ SAWT_METHOD(delphi, scores, estimates, "ratings", false, false, " min max low hi
 SAWT_METHOD(dots, dots, sums, "points", true, true, " dots cap use_all ", "", R"({})")
 SAWT_METHOD(irv, ranking, rounds, "votes", false, true, " strict max_ranked equal_ranks ", " seats ", R"({"tie_break": "order"})")
 SAWT_METHOD(majority_judgment, scores, grades, "grades", false, true, " grades missing ", "", R"({})")
+SAWT_METHOD(number, number, histogram, "answers", false, false, " min max decimals ", " seats tie_break group_weights group_mode ", R"({"min": 0, "max": 1000000000, "decimals": 0})")
 SAWT_METHOD(pairwise_comparison, pairs, sums, "wins", false, true, " model prior ", "", R"({})")
 SAWT_METHOD(pb_greedy, budget, budget, "votes", false, true, " budget costs money by skip ", " seats ", R"({"tie_break": "order"})")
 SAWT_METHOD(pb_mes, budget, budget, "votes", false, true, " budget costs money utility completion increment integral exhaustive ", " seats ", R"({"tie_break": "order"})")
@@ -31,4 +32,4 @@ SAWT_METHOD(seq_phragmen, approval, committee, "load", false, true, " ", "", R"(
 SAWT_METHOD(sheets, sheets, sheets, "answers", false, false, " each costs money ", " seats tie_break group_weights group_mode ", R"({"each": 3})")
 SAWT_METHOD(star, scores, rounds, "points", false, true, " min max low high ", " seats tie_break ", R"({})")
 SAWT_METHOD(stv, ranking, rounds, "votes", false, true, " strict max_ranked equal_ranks variant quota ", "", R"({"tie_break": "order", "variant": "wigm"})")
-SAWT_METHOD(words, texts, words, "mentions", false, false, " max_words categories languages merge_ta_marbuta ", "", R"({})")
+SAWT_METHOD(words, texts, words, "mentions", false, false, " max_words categories languages merge_ta_marbuta reasons ", "", R"({})")

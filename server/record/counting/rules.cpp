@@ -71,6 +71,8 @@ outcome counting_rule::without(outcome counted, const std::function<bool(const s
     return counted;
 }
 
+outcome counting_rule::disclosed(outcome counted, const result_scope&) const { return counted; }
+
 marks counting_rule::shift_between(const marks&, const marks&) const { return {}; }
 
 std::string counting_rule::tell_shift(
@@ -108,6 +110,7 @@ std::string_view to_text(ballot_form form) {
         case ballot_form::pairs: return "pairs";
         case ballot_form::budget: return "budget";
         case ballot_form::texts: return "texts";
+        case ballot_form::number: return "number";
         case ballot_form::sheets: break;
     }
     return "sheets";
@@ -126,6 +129,7 @@ std::string_view to_text(result_form form) {
         case result_form::committee: return "committee";
         case result_form::concordance: return "concordance";
         case result_form::words: return "words";
+        case result_form::histogram: return "histogram";
         case result_form::sheets: break;
     }
     return "sheets";

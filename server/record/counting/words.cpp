@@ -8,10 +8,14 @@
 //
 // With the parameter `categories`, a ballot names a category for each text. A term still counts once per ballot, and
 // the result's `categories` lists for each term those that it was written under: by weight, then in the given order.
+//
+// With the parameter `reasons`, a category names a side and an option, and is the first word of the term. The same
+// sentence about two options is therefore counted separately.
 #include "ballot_paper.hpp"
 #include "exact_sum.hpp"
 #include "methods.hpp"
 #include "ranking.hpp"
+#include "reason_category.hpp"
 #include "word_terms.hpp"
 
 #include <sawt/locales.hpp>
@@ -122,6 +126,26 @@ spelling_rules read_spelling_rules(const params& from) {
     return spelling_rules(*list, merges_ta_marbuta);
 }
 
+bool read_reasons_request(const params& from) {
+    const json* request = from.find("reasons");
+    if (request == nullptr) return false;
+    const auto names_id = [](const json& id) { return id.is_string() && is_id(id.get_ref<const std::string&>()); };
+    if (!request->contains("vote") || !names_id(request->at("vote")))
+        params::refuse("reasons", R"(must name a vote, as in {"vote": "priorities"})");
+    for (const auto& [name, value] : request->items()) {
+        const bool is_valid = name == "vote" || (name == "optional" && value.is_boolean()) ||
+            (name == "round" && whole_value(value).value_or(0) > 1) ||
+            (name == "options" && value.is_array() && std::all_of(value.begin(), value.end(), names_id));
+        if (!is_valid)
+            params::refuse("reasons",
+                R"(may also have "options" (a list of ids), "round" (2 or more) and "optional" (true or false))");
+    }
+    if (from.find("categories") != nullptr) params::refuse("categories", R"(is not allowed with "reasons")");
+    return true;
+}
+
+std::string_view category_in_term(std::string_view term) { return term.substr(0, term.find(' ')); }
+
 const std::string& most_frequent(const std::map<std::string, rational>& spellings) {
     auto best = spellings.begin();
     for (auto one = best; one != spellings.end(); ++one)
@@ -135,9 +159,17 @@ public:
         max_words_ = params(spec.params).whole("max_words", 1, texts_max).value_or(texts_max);
         categories_ = read_category_ids(params(spec.params));
         spelling_ = read_spelling_rules(params(spec.params));
+        has_reasons_ = read_reasons_request(params(spec.params));
     }
 
-    const spelling_rules& spelling() const { return spelling_; }
+    // Of a text that a command names. That of a reason begins with its category.
+    std::optional<std::string> term_named(std::string_view text) const {
+        if (!has_reasons_) return term_of(text, spelling_);
+        const std::string_view category = category_in_term(text);
+        const auto term = term_of(text.substr(category.size()), spelling_);
+        if (!term || term->empty() || !read_reason_category(category)) return std::nullopt;
+        return std::string(category) + " " + *term;
+    }
 
     reading read(const json& ballot) const override {
         if (!ballot.is_object()) return invalid_ballot(reasons::wrong_shape);
@@ -147,7 +179,7 @@ public:
         if (list->size() > texts_max) return invalid_ballot(reasons::too_many);
 
         const auto categories = categories_on(ballot, list->size());
-        if (!categories) return invalid_ballot(reasons::wrong_shape);
+        if (!categories || !has_reason_categories(ballot, list->size())) return invalid_ballot(reasons::wrong_shape);
 
         marks says;
         std::unordered_map<std::string, std::uint32_t> seen;  // the position of each term
@@ -159,6 +191,7 @@ public:
             auto term = term_of(text, spelling_);
             if (!term) return invalid_ballot(reasons::wrong_shape);
             if (term->empty()) continue;
+            if (has_reasons_) term->insert(0, ballot.at("categories").at(i).get<std::string>() + " ");
             const auto [place, is_new] = seen.try_emplace(*term, static_cast<std::uint32_t>(seen.size()));
             if (!categories->empty()) {
                 const mark placed{place->second, (*categories)[i], 1};
@@ -193,12 +226,13 @@ public:
             }
         }
         json more{{"spellings", json::object()}};
-        if (!categories_.empty()) more["categories"] = json::object();
+        if (has_reasons_ || !categories_.empty()) more["categories"] = json::object();
         for (auto& [name, sum] : terms) {
             result.terms.push_back(name);
             result.scores.emplace_back(std::move(sum.weight));
             more["spellings"][name] = most_frequent(sum.spellings);
             if (!categories_.empty()) more["categories"][name] = ids_by_weight(sum.categories);
+            if (has_reasons_) more["categories"][name] = json::array({category_in_term(name)});
         }
         return finish(std::move(result), more);
     }
@@ -235,6 +269,15 @@ private:
         return positions;
     }
 
+    bool has_reason_categories(const json& ballot, std::size_t texts) const {
+        if (!has_reasons_ || texts == 0) return true;
+        const auto list = ballot.find("categories");
+        return list != ballot.end() && list->is_array() && list->size() == texts &&
+            std::all_of(list->begin(), list->end(), [](const json& one) {
+                return one.is_string() && read_reason_category(one.get_ref<const std::string&>());
+            });
+    }
+
     json ids_by_weight(const std::map<std::uint32_t, rational>& weights) const {
         std::vector<std::pair<std::uint32_t, rational>> order(weights.begin(), weights.end());
         std::stable_sort(order.begin(), order.end(), [](const auto& a, const auto& b) { return a.second > b.second; });
@@ -253,13 +296,14 @@ private:
     std::uint64_t max_words_ = texts_max;
     std::vector<std::string> categories_;
     spelling_rules spelling_;
+    bool has_reasons_ = false;
 };
 
 }  // namespace
 
 std::optional<std::string> term_of(std::string_view text, const counting_rule& vote) {
     const auto* rule = dynamic_cast<const words*>(&vote);
-    return rule == nullptr ? term_of(text) : term_of(text, rule->spelling());
+    return rule == nullptr ? term_of(text) : rule->term_named(text);
 }
 
 std::shared_ptr<const counting_rule> make_words(const rule_spec& spec) { return std::make_shared<words>(spec); }

@@ -4,6 +4,8 @@
 
 #include "server/record/results/shares.hpp"
 
+#include <sawt/reasons.hpp>
+
 namespace sawt {
 
 namespace {
@@ -113,6 +115,7 @@ void tell_sheets(const facts& f, telling& t) {
 }
 
 void tell_words(const facts& f, telling& t) {
+    if (asks_for_reasons(f.what())) return t.how.push_back({say::reasons_rule});
     if (const auto most = f.number("max_words"))
         t.how.push_back({say::write_up_to, {{"n", *most}}});
     else

@@ -5,6 +5,7 @@
 
 #include <sawt/locales.hpp>
 #include <sawt/verdict.hpp>
+#include <sawt/reasons.hpp>
 
 #include <algorithm>
 
@@ -57,15 +58,15 @@ telling tell_all(const facts& f) {
     // A tie rejects a motion, and a poll has no winner, so nothing is left to decide.
     if (!f.what().in_favour.empty() || !decides(f.what()))
         std::erase_if(t.tie, [](const sentence& one) { return one.what == say::tie_kept; });
-    if (const auto& places = f.result().total.ranking;
-        f.what().as_cards && !decides(f.what()) && places.size() == 1 && places.front().size() > 1) {
+    if (const auto& places = f.result().total.ranking; f.what().as_cards && !asks_for_reasons(f.what()) &&
+        !decides(f.what()) && places.size() == 1 && places.front().size() > 1) {
         t.decided = {{say::answers_alike}};
         t.margin.clear();
     }
     tell_tie_break(f, t, f.result().runoff_winners, say::tie_by_runoff);
     tell_tie_break(f, t, f.result().tie_break, say::tie_by_facilitator);
     tell_turnout(f, t);
-    tell_groups(f, t);
+    if (!asks_for_number(f.what())) tell_groups(f, t);
     tell_common_ground(f, t);
     if (f.cast().counted() > 0) return t;
     // The rules are the rules; all else would be said of nothing.

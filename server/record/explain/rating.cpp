@@ -160,6 +160,8 @@ void tell_delphi(const facts& f, telling& t) {
     tell_consensus(f, t);
 }
 
+void tell_number(const facts&, telling& t) { t.how.push_back({say::number_rule}); }
+
 void tell_priority_matrix(const facts& f, telling& t) {
     const auto axes = axes_of(f);
     tell_axes_rule(f, t, axes);

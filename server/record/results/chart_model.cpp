@@ -20,6 +20,7 @@ std::string_view chart_kind_name(chart_kind kind) {
         case chart_kind::range: return "range";
         case chart_kind::plane: return "plane";
         case chart_kind::terms: return "terms";
+        case chart_kind::histogram: return "histogram";
         case chart_kind::none: break;
     }
     return "none";
@@ -68,6 +69,7 @@ chart_layout layout_by_form(const sheet_reading& in) {
         case result_form::concordance:
             return {chart_kind::bars, "mean_rank", chart_axis{rational(std::max<std::size_t>(2, options)), 1}};
         case result_form::words: return {chart_kind::terms, "mentions", {}};
+        case result_form::histogram: return {chart_kind::histogram, "answers", {}};
         case result_form::sheets: break;
     }
     return {};
@@ -167,6 +169,7 @@ chart_model chart_model_of(
     model.decimals = lines.decimals;
     for (const sheet_line& line : lines.lines)
         model.rows.push_back({line.id, line.place, line.value, role_in(vote, decided, is_closed, line.id), line.notes});
+    if (model.layout.kind == chart_kind::histogram && !model.rows.empty()) model.rows.erase(model.rows.begin());
     const bool is_ranked = is_closed && model.layout.is_ranked;
     if (model.layout.kind != chart_kind::terms) order_rows(model.rows, vote, is_ranked);
     if (is_ranked) model.notes = lines.notes;

@@ -79,8 +79,14 @@ round_result count_all(const votes_of_round& votes) {
     round_result result{votes.box.cast(), votes.box.count(), {}, {}, {}, votes.box.entitled().eligible};
     if (votes.shifts)
         result.total.more = with_shift(result.total.more, votes.box.shift_since(*votes.before, *votes.shifts));
+    const auto disclose = [&](outcome& counted, const turnout& cast, bool is_group) {
+        counted =
+            votes.box.rule().disclosed(std::move(counted), {cast.counted(), votes.order.limit, votes.closed, is_group});
+    };
+    disclose(result.total, result.cast, false);
     if (votes.groups.empty()) return result;
     result.groups = votes.box.count_by_group(votes.groups, votes.order);
+    for (group_outcome& group : result.groups) disclose(group.result, group.cast, true);
     const auto several = std::count_if(result.groups.begin(), result.groups.end(),
         [](const group_outcome& group) { return group.cast.counted() > 0; });
     if (!votes.closed || several < 2) return result;

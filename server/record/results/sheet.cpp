@@ -1,4 +1,5 @@
 // The lines of a result: for each option the place, the one figure that says most, and what belongs beside it.
+#include "sheet_number.hpp"
 #include "sheet_reading.hpp"
 
 #include "server/record/counting/exact_json.hpp"
@@ -83,6 +84,7 @@ void tell_line(const sheet_reading& in, sheet_line& line, std::size_t ranked_low
         case result_form::sheets:
             line.value = in.has_shares() ? sheet_cell(in.score(line.id).value_or(0)) : in.score_cell(line.id);
             return;
+        case result_form::histogram: return;  // number_lines has them all
         case result_form::duels: return tell_duels(in, line, ranked_lower);
         case result_form::rounds: return in.has_runoff() ? tell_runoff(in, line) : tell_rounds(in, line);
         case result_form::budget: return tell_project(in, line);
@@ -223,7 +225,12 @@ std::vector<sheet_words> sentence_of(
             says.push_back({"no_quorum", {{"best", *decided.best}, {"of", *decided.of}, {"needed", *decided.needed}}});
             break;
         case verdict::kind::annulled: says.push_back({"void"}); break;
-        case verdict::kind::opinion: says.push_back({in.form() == result_form::sheets ? "proposed" : "opinion"}); break;
+        case verdict::kind::opinion:
+            if (in.form() == result_form::histogram)
+                says = number_headline(in);
+            else
+                says.push_back({in.form() == result_form::sheets ? "proposed" : "opinion"});
+            break;
         case verdict::kind::withheld:
             says.push_back({"withheld", {{"best", *decided.best}, {"needed", *decided.needed}}});
             break;
@@ -273,6 +280,7 @@ sheet sheet_of(
         std::stable_sort(
             made.lines.begin(), made.lines.end(), [&](const auto& a, const auto& b) { return key(a) < key(b); });
     }
+    if (in.form() == result_form::histogram) made.lines = number_lines(in);
     made.tables = tables_of(in);
     std::vector<rational> values;
     for (const sheet_line& line : made.lines)

@@ -39,6 +39,7 @@ group_figure figure_of(const sheet_reading& in, const std::string& option) {
     switch (in.form()) {
         case result_form::ratings: return on_scale(in.number({"stats", option, "mean"}));
         case result_form::estimates: return on_scale(in.number({"stats", option, "median"}));
+        case result_form::histogram: return {in.score_cell(option)};  // a median has no scale to fill
         case result_form::grades: return {in.grade(option), part(in.score(option).value_or(0), rational(scale.high))};
         case result_form::budget: {
             const rational votes = in.score(option).value_or(0);
@@ -60,6 +61,7 @@ bool group_figures_are_places(const item& vote) {
         case result_form::ratings:
         case result_form::estimates:
         case result_form::grades:
+        case result_form::histogram:
         case result_form::budget: return false;
         default: return true;
     }

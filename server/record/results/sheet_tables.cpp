@@ -1,4 +1,5 @@
 // The tables behind a result, by its form: what stands under the pictures of report and wall and in the workbook.
+#include "sheet_number.hpp"
 #include "sheet_reading.hpp"
 
 #include "server/record/counting/weighted_distribution.hpp"
@@ -285,6 +286,7 @@ std::vector<sheet_table> tables_of(const sheet_reading& in) {
         case result_form::budget: return {projects(in)};
         case result_form::committee: return {committee(in)};
         case result_form::concordance: return {mean_ranks(in)};
+        case result_form::histogram: return number_tables(in);
         case result_form::sheets: return {};  // the plan has them
     }
     return {};

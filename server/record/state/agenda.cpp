@@ -265,6 +265,7 @@ item read_one(const node& from, const std::vector<stakeholder_group>& all_groups
     }
     read_links(from, it);
     read_purpose(from, it);
+    check_question_type(from, it);
     if (const auto chart = from.maybe("chart")) it.chart = chart->one_of({chart_types.begin(), chart_types.end()});
     if (const auto shuffle = from.maybe("shuffle")) it.shuffle = shuffle->yes_or_no();
     if (const auto seconds = from.maybe("seconds")) it.seconds = static_cast<std::uint32_t>(seconds->whole(1, 86400));
@@ -429,6 +430,11 @@ bool is_by_tables(const item& vote) {
     return traits != nullptr && traits->ballot == ballot_form::sheets;
 }
 
+bool asks_for_number(const item& vote) {
+    const method_traits* traits = traits_of(vote.method);
+    return traits != nullptr && traits->ballot == ballot_form::number;
+}
+
 std::string voter_of_table(std::string_view table) { return "table-" + std::string(table); }
 
 bool awaits_options(const item& vote) {
@@ -438,7 +444,7 @@ bool awaits_options(const item& vote) {
 }
 
 void weigh_by(item& vote, const std::vector<stakeholder_group>& groups) {
-    if (nlohmann::json::parse(vote.params).contains("group_weights")) return;
+    if (asks_for_number(vote) || nlohmann::json::parse(vote.params).contains("group_weights")) return;
     vote.weighting.weights.clear();
     for (const stakeholder_group& group : groups)
         if (group.weight) vote.weighting.weights.emplace(group.id, *group.weight);

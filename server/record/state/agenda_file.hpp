@@ -109,4 +109,7 @@ void read_links(const node& from, item& vote);
 // Sets `decides`, `in_favour`, `priorities` and `role` of a vote whose method and options have been read.
 void read_purpose(const node& from, item& vote);
 
+// Refuses settings that a number question or a request for reasons cannot have. Call it after read_purpose.
+void check_question_type(const node& from, const item& vote);
+
 }  // namespace sawt::agenda_file

@@ -3,6 +3,7 @@
 #include <sawt/plan.hpp>
 #include <sawt/purpose.hpp>
 #include <sawt/role.hpp>
+#include <sawt/reasons.hpp>
 
 #include <nlohmann/json.hpp>
 
@@ -137,6 +138,11 @@ void write_options(const workshop& of, const item& vote, agenda_copy as, json& f
     const bool has_weights = std::any_of(of.plan().groups.begin(), of.plan().groups.end(),
         [](const stakeholder_group& group) { return group.weight.has_value(); });
     if (vote.ballots == secrecy::secret && has_weights) params.emplace("group_weights", json::object());
+    // A copy's vote may get other options, and begins again with its first round.
+    if (asks_for_reasons(vote)) {
+        params["reasons"].erase("round");
+        if (params["reasons"].erase("options") > 0) params["reasons"]["optional"] = true;
+    }
     if (!params.empty()) file["params"] = std::move(params);
 }
 

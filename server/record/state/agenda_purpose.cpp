@@ -4,6 +4,7 @@
 
 #include <sawt/role.hpp>
 #include <sawt/verdict.hpp>
+#include <sawt/reasons.hpp>
 
 #include <algorithm>
 
@@ -15,7 +16,7 @@ void read_role(const node& from, item& vote) {
     const auto given = from.maybe("role");
     if (!given) return legacy::assume_motion(vote);
     std::vector<std::string_view> names;
-    for (std::uint8_t i = 0; i <= static_cast<std::uint8_t>(item_role::funding); ++i)
+    for (std::uint8_t i = 0; i <= static_cast<std::uint8_t>(item_role::reasons); ++i)
         names.push_back(to_text(static_cast<item_role>(i)));
     const item_role role = role_named(given->one_of(names)).value_or(item_role::poll);
     if (const std::string_view mismatch = role_mismatch(vote, role); !mismatch.empty())
@@ -46,6 +47,18 @@ void read_purpose(const node& from, item& vote) {
     if (vote.runoff_of && (!decides(vote) || !vote.in_favour.empty() || vote.options.size() < 2))
         refuse(from.inside("runoff_of"), "is only for a selection between at least two options");
     read_role(from, vote);
+}
+
+void check_question_type(const node& from, const item& vote) {
+    if (asks_for_number(vote) && decides(vote)) refuse(from.inside("decides"), "must be false in a number question");
+    if (asks_for_number(vote) && !vote.carries.empty())
+        refuse(from.inside("carries"), "is not allowed in a number question");
+    if (!reasons_request_of(vote)) return;
+    if (vote.role != item_role::reasons)
+        refuse(from.inside("role"), R"(must be "reasons" with the parameter "reasons")");
+    if (!vote.as_cards) refuse(from.inside("as"), R"(must be "cards" for reasons)");
+    if (vote.ballots != secrecy::secret)
+        refuse(from.inside("secrecy"), R"(must be "secret" for reasons, so that nobody can link them to ballots)");
 }
 
 }  // namespace sawt::agenda_file

@@ -5,6 +5,7 @@
 #include "server/record/counting/priority_axes.hpp"
 
 #include <sawt/canonical.hpp>
+#include <sawt/reasons.hpp>
 
 #include <nlohmann/json.hpp>
 
@@ -31,7 +32,13 @@ struct ballot_members {
     std::string_view listed;
 };
 
-bool has_categories(const item& vote) { return vote.params.find(R"("categories":[)") != std::string::npos; }
+bool has_categories(const item& vote) {
+    return asks_for_reasons(vote) || vote.params.find(R"("categories":[)") != std::string::npos;
+}
+
+std::size_t category_bytes_max(const item& vote) {
+    return id_bytes_max + (asks_for_reasons(vote) ? std::string_view("against:").size() : 0);
+}
 
 ballot_members members_of(const item& vote, ballot_form form) {
     switch (form) {
@@ -45,6 +52,7 @@ ballot_members members_of(const item& vote, ballot_form form) {
         case ballot_form::matrix: return {" scores ", {}};
         case ballot_form::pairs: return {" pairs winner loser tie skip ", " winner loser tie skip "};
         case ballot_form::texts: return {has_categories(vote) ? " words categories " : " words ", {}};
+        case ballot_form::number: return {" number ", {}};
         case ballot_form::sheets: break;
     }
     return {" table after seen ids sheets ", " what lead with step by cost sign "};
@@ -108,9 +116,10 @@ std::size_t largest(const item& vote, ballot_form form) {
                 options * (options - 1) / 2 * size_of(R"({"loser":"","winner":""},)");
         case ballot_form::texts:
             return size_of(R"({"words":[]})") + texts_of(vote) * (text_bytes(vote) + size_of(R"("",)")) +
-                (has_categories(vote)
-                        ? size_of(R"("categories":[],)") + texts_of(vote) * (id_bytes_max + size_of(R"("",)"))
-                        : 0);
+                (has_categories(vote) ? size_of(R"("categories":[],)") +
+                            texts_of(vote) * (category_bytes_max(vote) + size_of(R"("",)"))
+                                      : 0);
+        case ballot_form::number: return size_of(R"({"number":"-1000000000000.00000"})");
         case ballot_form::sheets: break;
     }
     return size_of(R"({"after":,"ids":[,,],"seen":,"sheets":,"table":""})") + 5 * entry_digits_max + sheets_bytes_max +

@@ -1,6 +1,7 @@
 #include <sawt/content.hpp>
 
 #include <sawt/verdict.hpp>
+#include <sawt/reasons.hpp>
 
 #include <nlohmann/json.hpp>
 
@@ -81,7 +82,7 @@ round_result shown_content(const item& vote, const vote_round& round, round_resu
         counted.runoff_winners = decided.runoff_winners();
     }
     if (is_by_tables(vote)) counted.total.more = edited_sheets(round, counted.total);
-    if (vote.params.find("categories") != std::string::npos) {
+    if (asks_for_reasons(vote) || vote.params.find("categories") != std::string::npos) {
         place_in_categories(round, counted.total);
         for (group_outcome& group : counted.groups) place_in_categories(round, group.result);
     }

@@ -80,6 +80,7 @@ bool needs_version_7(const nlohmann::json& item) {
         if (std::any_of(options->begin(), options->end(), names_objective)) return true;
     if (const auto params = item.find("params"); params != item.end() && params->contains("merge_ta_marbuta"))
         return true;
+    if (const auto method = item.find("method"); method != item.end() && *method == "number") return true;
     const auto board = item.find("lines");
     return item.contains("role") || (board != item.end() && std::any_of(board->begin(), board->end(), has_prompt));
 }

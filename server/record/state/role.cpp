@@ -7,6 +7,7 @@
 #include <sawt/categories.hpp>
 #include <sawt/plan.hpp>
 #include <sawt/verdict.hpp>
+#include <sawt/reasons.hpp>
 
 #include <algorithm>
 #include <array>
@@ -15,8 +16,8 @@ namespace sawt {
 
 namespace {
 
-constexpr std::array<std::string_view, 10> role_names{
-    "poll", "aside", "swot", "volunteers", "motion", "decision", "election", "priorities", "projects", "funding"};
+constexpr std::array<std::string_view, 11> role_names{"poll", "aside", "swot", "volunteers", "motion", "decision",
+    "election", "priorities", "projects", "funding", "reasons"};
 
 bool has_swot_categories(const item& vote) {
     constexpr std::array<std::string_view, 4> quadrants{"strengths", "weaknesses", "opportunities", "threats"};
@@ -45,19 +46,24 @@ std::optional<item_role> role_named(std::string_view name) {
 item_role role_of(const workshop& state, const item_state& vote) {
     const item_state* tied = vote.plan.runoff_of ? state.find(vote.plan.runoff_of->item) : nullptr;
     const item_state& source = tied != nullptr ? *tied : vote;
+    if (!source.plan.role && asks_for_number(source.plan)) return item_role::poll;
     return source.plan.role ? *source.plan.role : legacy::assumed_role(state, source);
 }
 
 std::string_view role_mismatch(const item& vote, item_role role) {
     constexpr std::string_view needs_poll = R"(needs "decides": false)", needs_decision = R"(needs "decides": true)";
     if (is_declared_motion(vote)) return role == item_role::motion ? "" : R"(must be "motion" with "in_favour")";
-    const bool has_options = !is_by_tables(vote) && (!vote.options.empty() || awaits_options(vote));
+    if (reasons_request_of(vote))
+        return role != item_role::reasons ? R"(must be "reasons")" : decides(vote) ? needs_poll : "";
+    const bool has_options =
+        !is_by_tables(vote) && !asks_for_number(vote) && (!vote.options.empty() || awaits_options(vote));
     switch (role) {
         case item_role::poll:
         case item_role::aside: return decides(vote) ? needs_poll : "";
         case item_role::swot:
             return has_swot_categories(vote) ? ""
                                              : "needs the categories strengths, weaknesses, opportunities and threats";
+        case item_role::reasons: return R"(needs the parameter "reasons")";
         case item_role::motion: return vote.in_favour.empty() ? R"(needs "in_favour")" : "";
         case item_role::decision:
         case item_role::election: return decides(vote) ? "" : needs_decision;
@@ -72,7 +78,7 @@ std::string_view role_mismatch(const item& vote, item_role role) {
 
 std::vector<item_role> possible_roles(const item& vote) {
     std::vector<item_role> all;
-    if (vote.runoff_of || is_by_tables(vote)) return all;
+    if (vote.runoff_of || is_by_tables(vote) || asks_for_reasons(vote)) return all;
     for (std::size_t i = 0; i < role_names.size(); ++i) {
         const auto role = static_cast<item_role>(i);
         if (role == item_role::motion ? could_be_motion(vote) : role_mismatch(vote, role).empty()) all.push_back(role);

@@ -5,6 +5,7 @@
 
 #include <sawt/workshop.hpp>
 #include <sawt/verdict.hpp>
+#include <sawt/reasons.hpp>
 
 #include <nlohmann/json.hpp>
 
@@ -129,7 +130,7 @@ void workshop::take_close(item_state& it, const act& done, utc_seconds at) {
     here.cut_off = done.voters ? done.voters->cut_off : 0;
     round.could_vote = std::move(here);
     update_eligible(it);
-    if (round.is_sealed) prepare_opening(round);
+    if (round.is_sealed) prepare_opening(it.plan, round);
     if (round.was_reopened)
         round.has_other_winners = round.earlier_winners != std::set{winners_by_count(it.plan, round)};
 }
@@ -282,6 +283,8 @@ void workshop::apply_question_command(const act& command, entry_number entry, ap
 void workshop::take(const act& done, const moment& at, applied& into) {
     const stage_picture before = picture_on(*this);
     take_deed(done, at, into);
+    if (!done.item.empty() && done.what != deed::show && done.what != deed::remove)
+        for (std::string& id : items_linked_by_reasons(*this, done.item)) into.items.push_back(std::move(id));
     if (stage_.view != stage_view::questions) stage_.question = 0;
     take_look(stage_, *this, done.look, before, at.number);
 }

@@ -9,11 +9,13 @@
 #include "server/record/state/stage_look.hpp"
 #include "server/record/state/survey.hpp"
 #include "server/record/state/role_command.hpp"
+#include "server/record/counting/reason_category.hpp"
 
 #include <sawt/categories.hpp>
 #include <sawt/content.hpp>
 #include <sawt/verdict.hpp>
 #include <sawt/workshop.hpp>
+#include <sawt/reasons.hpp>
 
 #include <nlohmann/json.hpp>
 
@@ -83,8 +85,10 @@ std::optional<refusal> objection_to_show(
         const vote_round* round = it == nullptr || it->rounds.empty() ? nullptr
             : done.round                                              ? it->round(*done.round)
                                                                       : &it->now();
-        if (round == nullptr || !is_by_tables(it->plan) || !told_in(it->plan, *round).contains(*done.option))
-            return refuse_command("no-such-project", "option must be a working group's project");
+        const bool is_known = round != nullptr &&
+            (asks_for_reasons(it->plan) ? is_id(*done.option)
+                                        : is_by_tables(it->plan) && told_in(it->plan, *round).contains(*done.option));
+        if (!is_known) return refuse_command("no-such-project", "option must be a working group's project");
     }
     if (std::string problem = problem_of(done.look, in.plan().languages); !problem.empty())
         return malformed_command(std::move(problem));
@@ -252,8 +256,10 @@ std::optional<refusal> objection_to_stacking(const act& done, const item_state& 
     if (!is_written(it.plan)) return refuse_command("not-written", "only written responses can be merged");
     if (done.what == deed::categorise) {
         const std::vector<category> all = categories_of(it.plan);
-        if (std::none_of(all.begin(), all.end(), [&](const category& one) { return one.id == done.category; }))
-            return refuse_command("no-such-category", "category must be one of the vote's categories");
+        const bool is_known = asks_for_reasons(it.plan)
+            ? read_reason_category(done.category.value_or("")).has_value()
+            : std::any_of(all.begin(), all.end(), [&](const category& one) { return one.id == done.category; });
+        if (!is_known) return refuse_command("no-such-category", "category must be one of the vote's categories");
         if (it.is_hidden(*round))
             return refuse_command("secret-until-closed", "a secret vote shows nothing before it is closed");
     } else if (round->status != item_status::closed) {

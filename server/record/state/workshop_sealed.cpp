@@ -1,5 +1,6 @@
 // Secret votes: ballots that nobody can read while the round is open, and that belong to nobody when they are opened.
 #include <sawt/workshop.hpp>
+#include <sawt/reasons.hpp>
 
 namespace sawt {
 
@@ -48,6 +49,7 @@ void workshop::take(const ballot_opened& one, entry_number at, applied& into) {
     round.check = short_code(log_.root());
     forget_texts(round);
     into.items = {one.item};
+    for (std::string& id : items_linked_by_reasons(*this, one.item)) into.items.push_back(std::move(id));
     into.opened = true;
 }
 
@@ -61,9 +63,10 @@ void workshop::forget_texts(vote_round& round) {
 }
 
 // At the close. What there is of fewer than the limit would say who voted what, so it stays as it is.
-void workshop::prepare_opening(vote_round& round) {
+// Reasons are written to be read one by one, so they have no such limit.
+void workshop::prepare_opening(const item& vote, vote_round& round) {
     const std::uint64_t cast = round.sealed.size() - round.excluded.size();
-    const bool are_few = cast > 0 && cast < plan_.rules.group_limit;
+    const bool are_few = cast > 0 && cast < plan_.rules.group_limit && !asks_for_reasons(vote);
     if (are_few) round.withheld_under = plan_.rules.group_limit;
     round.to_open = are_few ? 0 : cast;
     if (round.is_opening())

@@ -59,7 +59,7 @@ const IDEA = 'معرض سنوي للجلود',
 
 /**
  * A tap is a label; `{after, label}`, the first such label that follows another; `{beside, action}`, the icon button in a label's row;
- * or `{type, into}`, text for a field.
+ * `{type, into}`, text for a field; or `{select, into}`, a value from a list. `submit` is a selector if the button's label varies.
  */
 export const FORMS = {
   choice: { method: 'plurality', count: 5, is_list: true, taps: [design], ballot: { choice: 'design' } },
@@ -223,6 +223,27 @@ export const FORMS = {
     taps: [{ type: IDEA, into: '[data-word="threats/0"]' }],
     ballot: { words: [IDEA], categories: ['threats'] },
   },
+  number: {
+    method: 'number',
+    params: { min: 1, max: 5000, decimals: 1 },
+    names: { unit: t('ألف دينار', 'thousand dinars') },
+    submit: '[data-action="send"]',
+    taps: [{ type: '١٢٫٥', into: '[data-field="number"]' }],
+    ballot: { number: '12.5' },
+  },
+  reasons: {
+    method: 'words',
+    params: { max_words: 3, reasons: { vote: 'choice' } },
+    more: { as: 'cards', role: 'reasons', secrecy: 'secret' },
+    count: 0,
+    submit: phrase('phone/reasons', 'reasons_send'),
+    taps: [
+      { select: 'design', into: '[data-field="option"]' },
+      phrase('phone/reasons', 'reasons_side_against'),
+      { type: IDEA, into: '[data-word="0"]' },
+    ],
+    ballot: { words: [IDEA], categories: ['against:design'] },
+  },
   named: {
     method: 'plurality',
     more: { secrecy: 'named' },
@@ -246,6 +267,9 @@ export const FORMS = {
     ballot: { table: '2', sheets: [{ what: IDEA }] },
   },
 };
+
+/** @param {keyof FORMS} name */
+export const isSecret = (name) => FORMS[name].more?.secrecy === 'secret';
 
 export const GROUPS = [
   { id: 'tanneries', name: t('المدابغ', 'Tanneries') },
@@ -272,5 +296,5 @@ export const agendaWith = (...names) => ({
   languages: ['ar', 'en'],
   groups: GROUPS,
   settings: { group_limit: 1 },
-  items: names.map(itemOf),
+  items: [...new Set(names.flatMap((name) => [FORMS[name].params?.reasons?.vote ?? name, name]))].map(itemOf),
 });

@@ -37,6 +37,7 @@ async function spotOf({ label, after, beside, action }) {
 /** @param {import('../room/phone.mjs').Phone} phone @param {object} step see FORMS @param {'ar'|'en'} lang */
 export async function tap(phone, step, lang) {
   if (step.type) return phone.page.type(step.into, step.type);
+  if (step.select) return phone.page.raw.selectOption(step.into, step.select);
   const inLanguage = (value) => value[lang] ?? value,
     wanted = Object.fromEntries(
       Object.entries(step[lang] ? { label: step } : step).map(([key, value]) => [key, inLanguage(value)]),
@@ -45,4 +46,7 @@ export async function tap(phone, step, lang) {
 }
 
 /** @param {import('../room/phone.mjs').Phone} phone @param {keyof FORMS} name @param {'ar'|'en'} lang */
-export const submit = (phone, name, lang) => tap(phone, FORMS[name].submit ?? phrase('phone', 'send'), lang);
+export function submit(phone, name, lang) {
+  const { submit: button = phrase('phone', 'send') } = FORMS[name];
+  return typeof button === 'string' ? phone.click(button) : tap(phone, button, lang);
+}

@@ -3,7 +3,7 @@
 import { Facilitator, Voter } from '../../support/client.mjs';
 import { Server } from '../../support/server.mjs';
 import { Phone } from '../room/phone.mjs';
-import { FORMS, agendaWith, itemOf, phrase } from './forms.mjs';
+import { FORMS, agendaWith, isSecret, itemOf, phrase } from './forms.mjs';
 import { submit, tap } from './tapping.mjs';
 
 /** Other people's ballots, so that a result has something to show. */
@@ -13,6 +13,7 @@ function otherBallot(name, at) {
     other = (id) => ids[(ids.indexOf(id) + (at % 3)) % ids.length],
     moved = (marks) => Object.fromEntries(Object.entries(marks).map(([id, value]) => [other(id), value]));
   if (ballot.choice) return { choice: other(ballot.choice) };
+  if (ballot.number) return { number: 3 + at * at };
   if (ballot.words) return { ...ballot, words: [['جودة', 'تصدير', 'Training', ballot.words[0]][at % 4]] };
   const [[key, value]] = Object.entries(ballot);
   return ballot.pairs ? ballot : { [key]: Array.isArray(value) ? value.map(other) : moved(value) };
@@ -35,7 +36,7 @@ export async function walkThrough(context, name, look) {
     const phone = await Phone.open(context, running, { group: 'tanneries' }),
       lang = () => phone.page.eval(() => document.documentElement.lang);
     await desk.act('open', { item: name });
-    if (!['secret', 'group-work'].includes(name)) await desk.act('reveal', { item: name });
+    if (!isSecret(name) && !is_group_work) await desk.act('reveal', { item: name });
     if (!is_group_work) await desk.act('countdown', { item: name, seconds: 3000 });
     await phone.sees('the form is there', () => !!document.querySelector('main :is(.paper, [data-option])'));
     await look(phone, 'empty');
@@ -58,7 +59,7 @@ export async function walkThrough(context, name, look) {
 
     await desk.act('close', { item: name });
     await phone.sees('the vote has closed', () => !document.querySelector('[data-view="vote"]'));
-    if (['secret', 'group-work'].includes(name)) await desk.act('reveal', { item: name });
+    if (isSecret(name) || is_group_work) await desk.act('reveal', { item: name });
     await phone.sees('the result is drawn', () => !!document.querySelector('[data-view="results"] .figure li'));
     await look(phone, 'results');
     await phone.page.close();

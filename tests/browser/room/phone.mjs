@@ -80,7 +80,17 @@ export class Phone extends Person {
   state = () => this.page.eval(() => document.querySelector('main [data-state]')?.dataset.state);
 
   /** Makes the marks of a ballot by hand, as the contract writes it; `pairs` are the answers instead: first, second, tie, skip. */
-  async marks({ choice, approve = [], points = {}, scores = {}, ranking = [], pairs = [], words = [] }) {
+  async marks({
+    choice,
+    approve = [],
+    points = {},
+    scores = {},
+    ranking = [],
+    pairs = [],
+    words = [],
+    categories = [],
+    number,
+  }) {
     for (const id of choice ? [choice] : approve) await this.click(`[data-option="${id}"]`);
     for (const [id, count] of Object.entries(points)) await this.#steps(id, count);
     for (const [id, value] of Object.entries(scores)) await this.#rates(id, value);
@@ -91,7 +101,18 @@ export class Phone extends Person {
           ? `[data-side="${Number(answer === 'second')}"]`
           : `[data-action="${answer}"]`,
       );
-    for (const [i, word] of words.entries()) await this.page.type(`[data-word="${i}"]`, word);
+    for (const [i, word] of words.entries()) {
+      if (categories[i]) await this.#placesReason(i, ...categories[i].split(':'));
+      await this.page.type(`[data-word="${i}"]`, word);
+    }
+    if (number !== undefined) await this.page.type('[data-field="number"]', String(number));
+  }
+
+  async #placesReason(at, side, option) {
+    const entry = `.reason-entry:nth-child(${at + 1})`;
+    if (at > 0) await this.click('[data-action="add-reason"]');
+    await this.page.raw.selectOption(`${entry} [data-field="option"]`, option);
+    await this.click(`${entry} [data-side="${side}"]`);
   }
 
   #pointsOf = (id) =>

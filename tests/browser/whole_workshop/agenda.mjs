@@ -23,6 +23,26 @@ export const yesOrNo = (id, title) => ({
   ],
 });
 
+const numberQuestion = (has_decimals) => ({
+  ...{ id: 'size', kind: 'vote', method: 'number', results: 'live' },
+  title: { ar: 'كم تغيّر عدد العاملين لديك؟', en: 'How has your number of employees changed?' },
+  options: [{ id: 'unit', text: { ar: 'بالمئة', en: 'per cent' } }],
+  params: has_decimals ? { min: '-99.5', max: 500, decimals: 1 } : { max: 500 },
+});
+
+/** The template's optional request is made, or else one is added after its first vote that has options. */
+function hearReasons(items) {
+  const planned = items.find(({ role }) => role === 'reasons'),
+    at = items.findIndex(({ options, method }) => options && method !== 'sheets');
+  if (planned) delete planned.params.reasons.optional;
+  else if (at >= 0)
+    items.splice(at + 1, 0, {
+      ...{ id: 'why', kind: 'vote', method: 'words', as: 'cards', role: 'reasons', secrecy: 'secret' },
+      title: { ar: 'لماذا؟', en: 'Why?' },
+      params: { max_words: 3, reasons: { vote: items[at].id } },
+    });
+}
+
 /** Every setting of the schema gets a random value, so a new one is tried without being listed. */
 function settingsFromSchema(random) {
   const valuesOf = ({ type, enum: listed, minimum = 0 }, name) => {
@@ -40,9 +60,10 @@ function settingsFromSchema(random) {
 }
 
 function applyToVote(vote, { secrecy, survey, groups, cards, participants }) {
-  if (vote.method !== 'sheets' && vote.secrecy !== 'named') vote.secrecy = secrecy;
+  if (vote.method !== 'sheets' && vote.role !== 'reasons' && vote.secrecy !== 'named') vote.secrecy = secrecy;
   if (vote.secrecy === 'secret' || survey) for (const field of ['results', 'batch']) delete vote[field];
-  if (vote.secrecy === 'secret' && groups === 'weighted') vote.params = { ...vote.params, group_weights: {} };
+  if (vote.secrecy === 'secret' && groups === 'weighted' && vote.method !== 'number')
+    vote.params = { ...vote.params, group_weights: {} };
   if (vote.params?.eligible) vote.params.eligible = cards ? 'cards' : participants + 1;
   if (vote.seconds) vote.seconds += 1800; // no timer ends on a slow machine
 }
@@ -62,7 +83,9 @@ export async function agendaOf(scenario, random, draw) {
   agenda.groups = GROUPS.map((group, at) => (groups === 'weighted' ? { ...group, weight: 1 + (at % 2) } : group));
   if (groups === 'none') delete agenda.groups;
 
-  if (survey) agenda.items = agenda.items.filter(({ carries }) => !carries);
+  if (survey) agenda.items = agenda.items.filter(({ carries, role }) => !carries && role !== 'reasons');
+  if (scenario.reasons === 'heard') hearReasons(agenda.items);
+  if (scenario.number !== 'none') agenda.items.splice(1, 0, numberQuestion(scenario.number === 'decimal'));
   const votes = agenda.items.filter(({ kind }) => kind === 'vote');
   for (const vote of votes) applyToVote(vote, scenario);
   for (const vote of votes.filter(({ method }) => ['plurality', 'dots'].includes(method))) {

@@ -172,9 +172,9 @@ async function checkExports(workshop, page) {
   await page.open(`file://${report}`);
   expectIn('the report', await textOfPage(), [...model.written, ...answers]);
   const slides = slidesOf(unzipped((await bytes(running, `slides.pptx?lang=${lang}`)).body)),
-    // The SWOT slide has no check code, and a runoff is shown with the vote that it settled.
+    // The SWOT slide and those with reasons have no check code, and a runoff is shown with the vote that it settled.
     votes = (await workshop.state()).items.filter(
-      ({ method, params, runoff_of }) => method !== 'sheets' && !params?.categories && !runoff_of,
+      ({ method, params, runoff_of }) => method !== 'sheets' && !params?.categories && !params?.reasons && !runoff_of,
     );
   expectIn(
     'the slides',

@@ -33,6 +33,8 @@ function record(workshop, item, ballot, voter = 0) {
   }
 }
 
+const strayCategory = ({ reasons }) => `against:${reasons[0].id}`;
+
 /** A runoff is meant to tie again only if the scenario says so, and only once. @param {Workshop} workshop */
 const isTying = ({ scenario, detours, model }, item) =>
   item.runoff_of ? detours.ties === 'two runoffs' && [...model.runoffs].indexOf(item.id) === 0 : scenario.tie;
@@ -75,7 +77,9 @@ export async function voteOnPhone(workshop, item) {
   );
   if (ballot.words) ballot.words.length = 1;
   if (ballot.ranking) ballot.ranking = ballot.ranking.flat();
-  if (ballot.categories) await phone.page.raw.fill('main [data-category] :is(input, textarea)', ballot.words[0]);
+  if (item.reasons) ballot.categories.length = 1;
+  if (ballot.categories && !item.reasons)
+    await phone.page.raw.fill('main [data-category] :is(input, textarea)', ballot.words[0]);
   else await phone.marks(ballot);
   await workshop.screens.look(`${item.id} filled in`);
   await phone.presses(Object.keys(ballot).length > 0 ? 'send' : 'abstain');
@@ -103,7 +107,8 @@ export async function voteOnProtocol(workshop, item, from = 0, to = workshop.cro
   }
   const ballotAt = (index) => {
     if (ballot) return { ...ballot };
-    if (index === 3 && item.as === 'cards' && !item.params.categories) return { words: [HIDDEN_IDEA] };
+    if (index === 3 && item.as === 'cards' && !item.params.categories)
+      return { words: [HIDDEN_IDEA], ...(item.reasons && { categories: [strayCategory(item)] }) };
     const is_paired = (index | 1) < scenario.participants - 1;
     return answerOf(
       { index, group: workshop.groupOf(index), is_paired, local: workshop.scenario.local },
@@ -122,7 +127,11 @@ export async function voteOnProtocol(workshop, item, from = 0, to = workshop.cro
 /** The facilitator hides an idea that does not belong there. @param {Workshop} workshop */
 export async function hideStrayIdea({ model, remote }, item) {
   if (!model.ballots.get(item.id)?.some(({ words }) => words?.includes(HIDDEN_IDEA))) return;
-  await remote.act('cover', { item: item.id, word: HIDDEN_IDEA, text: 'خارج الموضوع' });
+  await remote.act('cover', {
+    item: item.id,
+    word: item.reasons ? `${strayCategory(item)} ${HIDDEN_IDEA}` : HIDDEN_IDEA,
+    text: 'خارج الموضوع',
+  });
   model.written.delete(HIDDEN_IDEA);
   model.hidden.add(HIDDEN_IDEA);
 }

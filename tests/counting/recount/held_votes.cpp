@@ -49,9 +49,8 @@ void print_votes(std::string_view method) {
     for (const auto& setup : setups)
         for (const json& weighting : weightings())
             for (std::uint64_t vote = 0; vote < votes_each; ++vote) {
-                const auto options = std::span(ids).first(method == "words" ? 0
-                        : setup.params.contains("axes")                     ? 3
-                                                                            : 2 + seed % 5);
+                const auto options =
+                    std::span(ids).first(test::options_taken(method, setup.params.contains("axes") ? 3 : 2 + seed % 5));
                 json params = setup.params;
                 params.update(weighting);
                 random_ballots ballots(method, params, options, ++seed);

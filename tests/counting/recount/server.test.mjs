@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { compareRounds } from '../../../web/recount/compare.js';
-import { METHODS } from '../../../web/recount/method_table.js';
+import { METHODS } from '../../../web/shared/question_types.js';
 import { count } from '../../../web/recount/methods/count.js';
 import { replay } from '../../../web/recount/replay.js';
 import { difference } from './comparison.mjs';
@@ -67,6 +67,8 @@ test('the simulated workshops reach every decision and every kind of correction'
       '"others"',
       '"shift"',
       '"motion_short"',
+      '"answers_needed"',
+      '"against:a ',
     ];
   for (const text of [...decisions.map((is) => `"is":"${is}"`), ...corrections]) assert.ok(all.includes(text), text);
 });

@@ -10,6 +10,7 @@ import { runCommand } from '../../support/program.mjs';
 const GROUPS = ['north', 'south', 'east', 'nobody'];
 const VOTERS = 14;
 const CATEGORIES = ['good', 'bad'];
+const REASON_CATEGORIES = ['for:a', 'against:a'];
 
 /** What held_votes.cpp prints: ballot files of every method with their results, and logs with theirs. */
 export const serverCounts = () =>
@@ -46,8 +47,13 @@ class Simulation {
     if (options.length > 0) this.vote.options = options.map((id) => ({ id, text: `Option ${id}` }));
     if (!is_tables && this.oneIn(4)) Object.assign(own, { eligible: 5 + this.below(15), quorum: '1/2' });
     if (method === 'words' && this.oneIn(2)) own.categories = CATEGORIES.map((id) => ({ id, name: id }));
+    else if (method === 'words' && secrecy === 'secret') {
+      own.reasons = { vote: 'another' };
+      Object.assign(this.vote, { role: 'reasons', as: 'cards' });
+    }
+    this.categories = own.reasons ? REASON_CATEGORIES : CATEGORIES;
     if (method === 'plurality' && options.length === 2) this.chooseMotion();
-    else if (!is_tables && this.oneIn(2)) this.vote.decides = !this.oneIn(5);
+    else if (!is_tables && method !== 'number' && !own.reasons && this.oneIn(2)) this.vote.decides = !this.oneIn(5);
     // An invalid ballot stays in the log as long as it is an object of moderate size.
     this.ballots = [{}, ...ballots.filter((ballot) => JSON.stringify(ballot).length < 2000)];
     this.ballots = this.ballots.map((ballot) =>
@@ -55,7 +61,7 @@ class Simulation {
     );
     this.add('workshop', {
       code: '482913',
-      format: 6,
+      format: method === 'number' || own.reasons ? 7 : 6,
       agenda: {
         ...{ sawt: 1, title: 'Sample', languages: ['en'], items: [this.vote] },
         groups: GROUPS.map((id) => ({ id, name: id })),
@@ -87,8 +93,8 @@ class Simulation {
 
   someBallot() {
     const ballot = { ...this.oneOf(this.ballots) };
-    if (this.vote.params.categories && Array.isArray(ballot.words))
-      ballot.categories = ballot.words.map(() => this.oneOf(CATEGORIES));
+    if ((this.vote.params.categories || this.vote.params.reasons) && Array.isArray(ballot.words))
+      ballot.categories = ballot.words.map(() => this.oneOf(this.categories));
     return ballot;
   }
 
@@ -112,7 +118,10 @@ class Simulation {
 
   /** @param {string[]} voters of the round */
   correct(voters) {
-    const texts = this.ballots.flatMap(({ words }) => words ?? []).filter((text) => typeof text === 'string' && text),
+    const texts = this.ballots
+        .flatMap(({ words }) => words ?? [])
+        .filter((text) => typeof text === 'string' && text)
+        .map((text) => (this.vote.params.reasons ? `${this.oneOf(REASON_CATEGORIES)} ${text}` : text)),
       some = (list) => [this.oneOf(list), this.oneOf(list)].slice(this.below(2)),
       option = this.oneOf(this.options);
     const commands = [
@@ -132,7 +141,7 @@ class Simulation {
         ['cover', { word: this.oneOf(texts), text: 'A sample reason' }],
         ['uncover', { word: this.oneOf(texts) }],
         ['part', { options: some(texts) }],
-        ['categorise', { options: some(texts), category: this.oneOf(CATEGORIES) }],
+        ['categorise', { options: some(texts), category: this.oneOf(this.categories) }],
         ...Array.from({ length: 4 }, () => ['merge', { options: [this.oneOf(texts), ...some(texts)] }]),
       );
     this.command(...this.oneOf(commands));

@@ -6,7 +6,7 @@ import { test } from 'node:test';
 
 import { readCommandTable, TABLE_FILE } from '../../../web/build/command_types.mjs';
 import { ENTRY_TYPES, LOG_FORMAT_MAX } from '../../../web/recount/log_format.js';
-import { COMMON_PARAMS, METHODS } from '../../../web/recount/method_table.js';
+import { COMMON_PARAMS, METHODS } from '../../../web/shared/question_types.js';
 import { methods as counters } from '../../../web/recount/methods/count.js';
 import { replay } from '../../../web/recount/replay.js';
 import { agendaOf, poll } from '../../support/agenda.mjs';
@@ -24,11 +24,11 @@ const rules = source('server/record/counting-rules.txt'),
   common_params = words(/common_params = "(.*)"/.exec(source('server/record/counting/rules.cpp'))[1]),
   server_methods = [
     ...source('server/record/counting/methods.inc').matchAll(
-      /^SAWT_METHOD\((\w+), \w+, (\w+), "(\w+)", (\w+), (\w+), "(.*?)"/gm,
+      /^SAWT_METHOD\((\w+), (\w+), (\w+), "(\w+)", (\w+), (\w+), "(.*?)"/gm,
     ),
-  ].map(([, name, form, unit, has_shares, decides, params]) => [
+  ].map(([, name, ballot, form, unit, has_shares, decides, params]) => [
     name,
-    { form, unit, params: words(params), has_shares: has_shares === 'true', decides: decides === 'true' },
+    { ballot, form, unit, params: words(params), has_shares: has_shares === 'true', decides: decides === 'true' },
   ]);
 
 /** The text under a heading of the rules. */
@@ -68,7 +68,7 @@ test('the replay has a rule for every command', () => {
 test('the methods and their parameters', () => {
   const code = ['web/recount', 'web/recount/methods']
     .flatMap((folder) => readdirSync(at(folder)).map((name) => `${folder}/${name}`))
-    .filter((path) => path.endsWith('.js') && !path.endsWith('method_table.js'))
+    .filter((path) => path.endsWith('.js'))
     .map((path) => source(path).replace(/\/\*[^]*?\*\/|\/\/.*/g, ''));
   const used = new Set(code.flatMap(words));
   assert.deepEqual(METHODS, Object.fromEntries(server_methods));

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 
 import { projectOptions } from '../../../web/desk/projects/options.js';
 import { TOPICS } from '../../../web/samples/hebron.js';
+import { REASONS } from '../../../web/samples/hebron_reasons.js';
 import { SAMPLE_PARTICIPANTS, sampleBallot, sampleGroup, topicOf } from '../../../web/desk/sample/story.js';
 import { StrategyDay } from '../../plan/strategy_day.mjs';
 import { readJson } from '../../support/http.mjs';
@@ -38,15 +39,16 @@ export async function hold(t) {
     { desk } = day;
 
   /** @returns the closed vote, with its result */
-  async function vote(id, options) {
-    const item = { ...story.items.find((planned) => planned.id === id), options };
+  async function vote(id, options, reasons) {
+    const item = { ...story.items.find((planned) => planned.id === id), ...(options && { options }) };
     if (options) await desk.act('replace', { item: id, what: item });
-    const ballots = NUMBERS.map((number) => sampleBallot(number, item, 'ar', new Date().getFullYear()));
+    const ballots = NUMBERS.map((number) => sampleBallot(number, { ...item, reasons }, 'ar', new Date().getFullYear()));
     await day.holds(id, ballots.filter(Boolean));
     return { item, result: (await readJson(day.running, `round?item=${id}&round=1`)).result };
   }
 
   for (const item of ['sample-welcome', 'sample-swot']) await desk.act('show', { view: 'item', item });
+  await vote('sample-employees');
   await vote('sample-ideas');
   const ideasOf = ({ wordings }) => wordings.map(([, text]) => text);
   for (const ideas of TOPICS.map(ideasOf).filter(({ length }) => length > 1))
@@ -59,6 +61,7 @@ export async function hold(t) {
     from: from('sample-ideas', ...ideasOf(topic).map(({ ar }) => ar)),
   }));
   const priorities = await vote('sample-priorities', topics);
+  await vote('sample-reasons', undefined, topics);
 
   const themes = priorities.result.decision.options.map((id, at) => ({
     ...topics.find((topic) => topic.id === id),
@@ -82,7 +85,10 @@ export async function hold(t) {
     projects.map(({ id, option }) => ({ id, ...option, from: from('sample-groups', id) })),
   );
   await desk.act('show', { view: 'plan' });
-  const ideas = TOPICS.flatMap(ideasOf).map((text) => [text.ar, translationsOf(text)]);
+  const ideas = [...TOPICS.flatMap(ideasOf), ...REASONS.map(({ text }) => text)].map((text) => [
+    text.ar,
+    translationsOf(text),
+  ]);
   await desk.act('agenda', { what: { translations: Object.fromEntries(ideas) } });
   await desk.act('archive');
   return day;

@@ -1,12 +1,13 @@
 // Every kind of vote that the desk's form offers, in families as a facilitator thinks of them, each with what voters fill in and the
 // fields of its rule: what stands in a field at first, what the server takes, and what it takes for granted when nothing is said. Pure.
 
+import { METHODS as TYPES } from '../../shared/question_types.js';
 import { stockText } from './stock_texts.js';
 
 /**
  * @typedef {object} Field
  * @property {string} name of the parameter
- * @property {'number'|'check'|'choice'|'money'|'word'|'text'|'bands'|'lines'|'axes'|'categories'} type
+ * @property {'number'|'limit'|'check'|'choice'|'money'|'word'|'text'|'bands'|'lines'|'axes'|'categories'} type
  * @property {any} first what a new vote begins with; null is an empty field
  * @property {any} [plain] what the server does when nothing is said; such a value is not sent
  * @property {number} [least]
@@ -66,12 +67,10 @@ export const FAMILIES = [
     kinds: [
       {
         method: 'plurality',
-        ballot: 'choice',
         fields: [choice('majority', ['', '1/2', '2/3'], { more: false }), seats, ties],
       },
       {
         method: 'approval',
-        ballot: 'approval',
         fields: [
           number('max', 3, { optional: true, most: 200 }),
           number('min', null, { optional: true, most: 200, more: true }),
@@ -79,7 +78,7 @@ export const FAMILIES = [
           ties,
         ],
       },
-      { method: 'qa_upvotes', ballot: 'approval', asks: true, fields: [] },
+      { method: 'qa_upvotes', fields: [] },
     ],
   },
   {
@@ -87,7 +86,6 @@ export const FAMILIES = [
     kinds: [
       {
         method: 'dots',
-        ballot: 'dots',
         fields: [
           number('dots', 5),
           number('cap', 3, { optional: true }),
@@ -98,13 +96,11 @@ export const FAMILIES = [
       },
       {
         method: 'allocation',
-        ballot: 'points',
         fields: [number('total', 100, { most: 100000 }), check('exact', true, true), seats, ties],
         fixed: { report_mean: true },
       },
       {
         method: 'quadratic',
-        ballot: 'points',
         fields: [number('credits', 25, { most: 10000 }), check('negative', false, false), seats, ties],
       },
     ],
@@ -114,15 +110,12 @@ export const FAMILIES = [
     kinds: [
       {
         method: 'score',
-        ballot: 'scores',
-        asks: true,
         fields: [...scale(1, 5), ...ends, choice('rank_by', ['mean', 'median', 'sum']), raters, seats, ties],
       },
-      { method: 'star', ballot: 'scores', fields: [number('max', 5, { most: 100 }), ...ends], fixed: { min: 0 } },
-      { method: 'agreement', ballot: 'scores', asks: true, fields: [...scale(1, 5), ...ends] },
+      { method: 'star', fields: [number('max', 5, { most: 100 }), ...ends], fixed: { min: 0 } },
+      { method: 'agreement', fields: [...scale(1, 5), ...ends] },
       {
         method: 'majority_judgment',
-        ballot: 'scores',
         fields: [
           { name: 'grades', type: 'lines', first: null },
           choice('missing', ['worst', 'normalise']),
@@ -132,14 +125,18 @@ export const FAMILIES = [
       },
       {
         method: 'priority_matrix',
-        ballot: 'matrix',
-        asks: true,
         fields: [{ name: 'axes', type: 'axes', first: null }, choice('rank_by', ['sum', 'product']), seats, ties],
       },
       {
+        method: 'number',
+        fields: [
+          { name: 'min', type: 'limit', first: '0' },
+          { name: 'max', type: 'limit', first: '1000000' },
+          number('decimals', 0, { plain: 0, least: 0, most: 2 }),
+        ],
+      },
+      {
         method: 'delphi',
-        ballot: 'scores',
-        asks: true,
         fields: [...scale(1, 9), ...ends, number('consensus_iqr', 1, { plain: 1, least: 0, most: 100, more: true })],
       },
     ],
@@ -149,15 +146,13 @@ export const FAMILIES = [
     kinds: [
       {
         method: 'borda',
-        ballot: 'ranking',
         fields: [ranked, choice('variant', ['average', 'zero', 'modified', 'dowdall']), seats, ties],
       },
-      { method: 'schulze', ballot: 'ranking', fields: [ranked, unranked, strength, seats, ties] },
-      { method: 'ranked_pairs', ballot: 'ranking', fields: [ranked, unranked, strength, seats, ties] },
-      { method: 'condorcet', ballot: 'ranking', fields: [ranked, unranked] },
+      { method: 'schulze', fields: [ranked, unranked, strength, seats, ties] },
+      { method: 'ranked_pairs', fields: [ranked, unranked, strength, seats, ties] },
+      { method: 'condorcet', fields: [ranked, unranked] },
       {
         method: 'irv',
-        ballot: 'ranking',
         fields: [
           ranked,
           choice('equal_ranks', ['split', 'exhaust']),
@@ -166,7 +161,6 @@ export const FAMILIES = [
       },
       {
         method: 'stv',
-        ballot: 'ranking',
         fields: [
           places,
           ranked,
@@ -175,8 +169,8 @@ export const FAMILIES = [
           choice('tie_break', ['order', 'backward']),
         ],
       },
-      { method: 'pairwise_comparison', ballot: 'pairs', fields: [choice('model', ['win_rate', 'bradley_terry'])] },
-      { method: 'concordance', ballot: 'ranking', asks: true, fields: [ranked] },
+      { method: 'pairwise_comparison', fields: [choice('model', ['win_rate', 'bradley_terry'])] },
+      { method: 'concordance', fields: [ranked] },
     ],
   },
   {
@@ -184,7 +178,6 @@ export const FAMILIES = [
     kinds: [
       {
         method: 'pb_mes',
-        ballot: 'budget',
         fields: [
           budget,
           currency,
@@ -194,11 +187,10 @@ export const FAMILIES = [
       },
       {
         method: 'pb_greedy',
-        ballot: 'budget',
         fields: [budget, currency, choice('by', ['votes', 'votes_per_cost']), check('skip', true, true, true)],
       },
-      { method: 'seq_phragmen', ballot: 'approval', fields: [places] },
-      { method: 'seq_pav', ballot: 'approval', fields: [places] },
+      { method: 'seq_phragmen', fields: [places] },
+      { method: 'seq_pav', fields: [places] },
     ],
   },
   {
@@ -206,8 +198,6 @@ export const FAMILIES = [
     kinds: [
       {
         method: 'words',
-        ballot: 'texts',
-        asks: true,
         fields: [
           number('max_words', 3, { optional: true, most: 20 }),
           { name: 'categories', type: 'categories', first: [] },
@@ -215,8 +205,6 @@ export const FAMILIES = [
       },
       {
         method: 'sheets',
-        ballot: 'sheets',
-        asks: true,
         fields: [
           number('each', 3, { plain: 3, most: 3 }),
           { name: 'money', type: 'word', first: 'EUR', most: 8 },
@@ -238,7 +226,10 @@ export const COMMON_PARAMS = ['eligible', 'quorum', 'group_weights', 'group_mode
 
 const KINDS = new Map(
   FAMILIES.flatMap((family) =>
-    family.kinds.map((kind) => /** @type {const} */ ([kind.method, { ...kind, family: family.family }])),
+    family.kinds.map((kind) => {
+      const { ballot, decides } = TYPES[kind.method];
+      return /** @type {const} */ ([kind.method, { ...kind, ballot, asks: !decides, family: family.family }]);
+    }),
   ),
 );
 
@@ -261,11 +252,14 @@ export function kindOf(method, item) {
   );
 }
 
-/** Sentences on cards. Every other question type has the name of its method. */
+/** Sentences on cards, and reasons. Every other question type has the name of its method. */
 export const OPEN_ANSWERS = 'open_answers';
 
-/** @param {{method?: string, as?: string}} vote */
-export const questionType = ({ method = '', as }) => (method === 'words' && as === 'cards' ? OPEN_ANSWERS : method);
+export const REASONS = 'reasons';
+
+/** @param {{method?: string, as?: string, role?: string}} vote */
+export const questionType = ({ method = '', as, role }) =>
+  role === REASONS ? REASONS : method === 'words' && as === 'cards' ? OPEN_ANSWERS : method;
 
 /** @param {Pick<Kind, 'ballot'>} kind */
 export const hasCosts = ({ ballot }) => ballot === 'budget';

@@ -25,6 +25,10 @@ import { createReviser } from './revision.js';
 /** @typedef {{item: Item | null, pick: Pick, point: import('../paste/costs.js').Point, reviser?: Reviser, cards?: boolean}} Around `point`: the sign before a fraction in the costs */
 /** @typedef {import('./revision.js').Reviser} Reviser */
 
+/** The server's default for a number question's highest answer, and its bound for both limits. */
+const NUMBER_MAX = 1e9;
+const NUMBER_MAGNITUDE_MAX = 1e12;
+
 /** @param {Kind} kind @param {Pick} pick @returns {Values} of a new vote */
 export function firstValues(kind, pick) {
   return Object.fromEntries(kind.fields.map((field) => [field.name, firstOf(field, pick)]));
@@ -50,6 +54,7 @@ export function valuesOf(kind, params, pick) {
       if (type === 'word') return [name, value ?? ''];
       if (type === 'text') return [name, pick(value)];
       if (type === 'bands') return [name, (value ?? []).join('\n')];
+      if (type === 'limit') return [name, String(value ?? (name === 'max' ? NUMBER_MAX : 0))];
       if (type === 'money') return [name, value === undefined ? null : String(value)];
       return [name, value ?? (optional ? null : (plain ?? firstOf(field, pick)))];
     }),
@@ -101,6 +106,7 @@ export function paramsOf(kind, values, { item, many, pick, point, reviser, cards
     ),
   );
   Object.assign(params, kind.fixed);
+  if (kind.ballot === 'number') for (const name of ['group_weights', 'group_mode']) delete params[name];
   /** @type {Wrong[]} */
   const wrong = [];
   for (const field of fields) {
@@ -146,6 +152,13 @@ function valueOf(field, value, wrong, { item, pick, point, reviser = createRevis
         wrong.push({ at: name, key: 'wrong_open_amount', args: { amount: value } });
       else if (amount === null || Number(amount) <= 0) wrong.push({ at: name });
       return wireCost(amount ?? '0');
+    }
+    case 'limit': {
+      const [, minus = '', digits = ''] = /^\s*([-−]?)([^]*)$/u.exec(value ?? '') ?? [],
+        size = readAmount(digits, point);
+      if (size === null || Number(size) > NUMBER_MAGNITUDE_MAX) wrong.push({ at: name, key: 'wrong_limit' });
+      const limit = (minus && size !== '0' ? '-' : '') + (size ?? '0');
+      return limit.includes('.') ? limit : Number(limit);
     }
     case 'lines': {
       const lines = String(value)
@@ -201,6 +214,13 @@ function axesOf({ steps, words }, saved, pick, reviser) {
 
 /** What is right field by field and wrong together. @param {Kind} kind @param {Record<string, any>} params @param {number} many @returns {Wrong[]} */
 function contradictions({ ballot, fields }, params, many) {
+  if (ballot === 'number') {
+    const too_fine = ['min', 'max'].find(
+      (name) => (String(params[name]).split('.')[1] ?? '').length > (params.decimals ?? 0),
+    );
+    if (too_fine) return [{ at: too_fine, key: 'wrong_limit' }];
+    if (Number(params.max) <= Number(params.min)) return [{ at: 'max', key: 'wrong_scale' }];
+  }
   const is_scale = ballot === 'scores' && params.max !== undefined;
   if (is_scale && params.max <= params.min) return [{ at: 'max', key: 'wrong_scale' }];
   if (is_scale && params.max - params.min > 100) return [{ at: 'max', key: 'wrong_scale_wide' }];

@@ -8,6 +8,7 @@ const LABELS = { steps: 'axis_steps', questions: 'qa_slide_count' };
 /** The key of a field's label. The same parameter means something else in an approval and on a scale. @param {string | undefined} ballot @param {string} name */
 export const fieldKey = (ballot, name) =>
   LABELS[name] ??
+  (ballot === 'number' && (name === 'min' || name === 'max') ? `field_number_${name}` : undefined) ??
   ((name === 'min' || name === 'max') && ballot !== 'approval' ? `field_scale_${name}` : `field_${name}`);
 
 /** @param {I18n} i18n @param {string} method @param {import('./draft.js').Wrong} wrong */

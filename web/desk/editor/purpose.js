@@ -11,7 +11,7 @@ const PLAIN_CHOICES = ['plurality', 'approval', 'borda'];
 
 /** @param {string} method @returns {Purpose[]} */
 export const purposesFor = (method) =>
-  method === 'plurality' ? ['poll', 'motion', 'selection'] : ['poll', 'selection'];
+  method === 'plurality' ? ['poll', 'motion', 'selection'] : method === 'number' ? ['poll'] : ['poll', 'selection'];
 
 /** @param {string} method @returns {Purpose} of a new vote */
 export const firstPurpose = (method) => (kindOf(method).asks || PLAIN_CHOICES.includes(method) ? 'poll' : 'selection');

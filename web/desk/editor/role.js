@@ -11,6 +11,7 @@ const QUADRANTS = ['opportunities', 'strengths', 'threats', 'weaknesses'].join()
 export function rolesFor(method, purpose) {
   const kind = kindOf(method);
   if (kind.ballot === 'sheets') return [];
+  if (kind.ballot === 'number') return ['poll', 'aside'];
   if (purpose === 'motion') return ['motion'];
   if (purpose === 'poll')
     return ['poll', 'aside', ...(hasOptions(kind) ? ['volunteers', 'projects', 'priorities'] : [])];

@@ -1,11 +1,12 @@
 // The ideas of a vote with categories, one column for each. A card moves by dragging or by its own list of categories.
 
-import { byCategory, categoriesOf } from '../../shared/categories.js';
+import { byCategory } from '../../shared/categories.js';
 import { Icon } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { Select } from '../components/fields.jsx';
 import { UserText } from '../components/text.jsx';
 import { useDrag } from '../merge/use_drag.js';
+import { categoriesFor } from './categories.js';
 import { IdeaCard, topicsOf } from './ideas.jsx';
 
 /** @typedef {import('./ideas.jsx').Topic} Topic */
@@ -13,7 +14,7 @@ import { IdeaCard, topicsOf } from './ideas.jsx';
 /** @param {import('./ideas.jsx').IdeasProps} props */
 export function CategoryBoard({ item, tally }) {
   const { t, i18n, perform } = useDesk(),
-    categories = categoriesOf(item);
+    categories = categoriesFor(item, tally?.result?.categories);
   /** @param {Topic} topic @param {string} category */
   const move = ({ ideas }, category) =>
     perform({
@@ -44,7 +45,7 @@ export function CategoryBoard({ item, tally }) {
     </Select>
   );
   return (
-    <div class="category-board">
+    <div class="category-board" data-reasons={item.params?.reasons && ''}>
       {byCategory(categories, topicsOf(item, tally), tally?.result?.categories).map(({ id, name, stacks }) => (
         <section key={id} class="category-column stack gap-2" data-category={id} {...drag.target(id)}>
           <UserText as="h3" text={name} />

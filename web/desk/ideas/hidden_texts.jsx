@@ -66,7 +66,7 @@ function HiddenText({ item, word, reason }) {
   if (!reasons.has(pick(reason).text)) reasons.set(pick(reason).text, reason);
   return (
     <div class="row" data-covered={word}>
-      <bdi>{word}</bdi>
+      <bdi>{desk.state.items[item]?.params?.reasons ? word.replace(/^\S+ /u, '') : word}</bdi>
       <Select
         class="input"
         aria-label={t('cover_why', { word })}

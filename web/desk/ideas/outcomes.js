@@ -35,6 +35,7 @@ export function outcomesOf(state, item, round, left_out = []) {
   const result = tallyOf(state, item.id, round)?.result,
     record = roundOf(item, round);
   if (!result || record?.status !== 'closed' || record.void !== undefined) return { outcomes: [], places: 0 };
+  if (item.params?.reasons || item.form?.ballot === 'number') return { outcomes: [], places: 0 };
   if (item.form?.ballot === 'sheets') {
     const projects = projectOptions(item, result, record.void_options ?? {}, state.workshop);
     /** @type {Outcome[]} */

@@ -1,6 +1,7 @@
 // The dialog that merges ideas which mean the same. Every step is one key or one touch.
 
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import { asksForReasons } from '../../shared/reasons.js';
 import { Buttons, Icon, IconButton } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { Dialog, showDialog, useClose } from '../components/dialog.jsx';
@@ -56,7 +57,8 @@ function MergeDialog({ item, session }) {
   const desk = useDesk(),
     { t } = desk,
     close = useClose(),
-    redraw = useRedraw();
+    redraw = useRedraw(),
+    has_reasons = asksForReasons(desk.state.items[item]);
   const list = useRef(/** @type {HTMLUListElement | null} */ (null)),
     search = useRef(/** @type {HTMLInputElement | null} */ (null));
   const { now } = session,
@@ -76,7 +78,7 @@ function MergeDialog({ item, session }) {
   }
   function finish() {
     close();
-    desk.commands.carry(desk.state.items[item]);
+    if (!has_reasons) desk.commands.carry(desk.state.items[item]);
   }
   /** @type {Record<import('./keys.js').MergeCommand, () => unknown>} */
   const steps = {
@@ -133,7 +135,7 @@ function MergeDialog({ item, session }) {
           {
             ...button('next', 'next', query ? undefined : 'Enter'),
             tone: is_sample ? undefined : 'act',
-            ...(!topic && { act: 'sort-finish', label: t('act_carry') }),
+            ...(!topic && { act: 'sort-finish', label: t(has_reasons ? 'reasons_merged' : 'act_carry') }),
           },
           is_sample && {
             act: 'sample-merge',

@@ -5,6 +5,7 @@ import { itemsInOrder } from '../../shared/store.js';
 import { ITEMS_MAX, agendaRows } from '../deck/decks.js';
 import { suffixFor, withIds } from '../editor/ids.js';
 import { definitionOf } from '../editor/item_definition.js';
+import { reasonsDefinition, takesReasons } from '../reasons/request.js';
 import { QUESTIONS_MAX, isSurvey, surveyQuestions } from '../survey/survey.js';
 import { QUARTERS } from '../../shared/quarters.js';
 import { QUESTIONS, build } from './item_draft.js';
@@ -48,6 +49,14 @@ export function addVote(desk, type = 'plurality') {
     ...newQuestion(type),
     ...(isSurvey(desk.state) && { results: 'hidden', batch: undefined, decides: false }),
   });
+}
+
+/** About the nearest vote up to the selected item, or else the next one. @param {Desk} desk */
+export function addReasons(desk) {
+  const { items, order, workshop } = desk.state,
+    end = order.indexOf(desk.editor.selected() ?? '') + 1,
+    vote = [...order.slice(0, end).reverse(), ...order.slice(end)].find((id) => takesReasons(items[id])) ?? '';
+  add(desk, reasonsDefinition({ vote }, workshop?.languages ?? []));
 }
 
 /** @param {Desk} desk @param {'slide' | 'swot' | 'questions'} [type] */

@@ -244,15 +244,19 @@ function voteFields(draft, wrong) {
   const { value, method, languages, cards } = draft,
     kind = kindOfDraft(draft),
     pick = pickIn(languages);
-  const typed = hasOptions(kind) ? tidyRows(value.options) : undefined,
-    carries = (typed && value.carries) || undefined,
+  const is_number = kind.ballot === 'number',
+    // The only option of a number question is its unit.
+    typed = hasOptions(kind) ? tidyRows(is_number ? value.options?.slice(0, 1) : value.options) : undefined,
+    carries = (typed && !is_number && value.carries) || undefined,
     is_rating = method === 'score' || method === 'agreement',
     // A rating without options rates its question.
     rates_question = is_rating && typed?.length === 0 && !carries && tidy(value.title),
     options = rates_question ? [{ id: value.options?.[0]?.id ?? 'o1', text: rates_question }] : typed;
   // An agenda file may have any vote with one option.
-  const least = is_rating || draft.opened?.options?.length === 1 ? 1 : 2;
-  if (options && options.length < least && !carries) wrong.push({ at: 'options', key: 'wrong_two_options' });
+  const least = is_rating || is_number || draft.opened?.options?.length === 1 ? 1 : 2;
+  if (options && options.length < least && !carries)
+    wrong.push({ at: 'options', key: is_number ? 'wrong_unit' : 'wrong_two_options' });
+  if (value.params?.reasons?.vote === '') wrong.push({ at: 'reasons' });
   if (options && options.length > OPTIONS_MAX) wrong.push({ at: 'options', key: 'wrong_too_many_options' });
   if (options && value.options?.some(lacksText)) wrong.push({ at: 'options', key: 'wrong_option_text' });
   const purpose = purposeIn(method, value),
@@ -270,7 +274,7 @@ function voteFields(draft, wrong) {
   );
   const params = { ...rule.params, ...(costs && { costs: Object.fromEntries(costs) }) },
     is_secret = value.secrecy === 'secret',
-    batch = is_secret ? undefined : value.batch;
+    batch = is_secret || (is_number && value.batch === 1) ? undefined : value.batch;
   if (is_secret && isWeighted({ params }, [])) wrong.push({ at: 'secrecy', key: 'secret_no_weights' });
   if (batch !== 1) wrong.push(...checkRange('batch', batch, BATCH_SIZES));
   return {
@@ -280,10 +284,12 @@ function voteFields(draft, wrong) {
     carries,
     in_favour: for_motion?.id,
     priorities: purpose === 'selection' && !value.role ? value.priorities : undefined,
-    role: value.role && fittingRole(method, purpose, value.role, rule.params.categories),
+    role: value.params?.reasons
+      ? 'reasons'
+      : value.role && fittingRole(method, purpose, value.role, rule.params.categories),
     batch,
     results: is_secret ? 'hidden' : value.results,
-    shuffle: options && value.shuffle,
+    shuffle: is_number ? undefined : options && value.shuffle,
     // Categories need cards. A saved vote that has categories without them stays as it is.
     as: options ? undefined : rule.params.categories && !value.params?.categories ? 'cards' : value.as,
     chart: chartsFor(method).includes(value.chart) ? value.chart : undefined,

@@ -1,9 +1,9 @@
 // The name and the icon of each kind of item.
 
-import { OPEN_ANSWERS, kindOf, questionType } from '../editor/catalogue.js';
+import { OPEN_ANSWERS, REASONS, kindOf, questionType } from '../editor/catalogue.js';
 
 /** The question types that are offered first. */
-export const COMMON_TYPES = ['plurality', 'approval', 'dots', 'borda', 'score', 'words', OPEN_ANSWERS];
+export const COMMON_TYPES = ['plurality', 'approval', 'dots', 'borda', 'score', 'words', OPEN_ANSWERS, 'number'];
 
 const ring = (/** @type {number} */ x, /** @type {number} */ y, r = 2.5) =>
   `M${x - r} ${y}a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0`;
@@ -21,6 +21,8 @@ const ICONS = {
   budget: `M2.500 6.500h19v11h-19z${ring(12, 12)}M6 12v.1M18 12v.1`,
   texts: 'M7 18a4 4 0 0 1-.5-8 5.500 5.500 0 0 1 10.700-.9A4.500 4.500 0 0 1 17 18z',
   [OPEN_ANSWERS]: 'M4 4h16v13h-9l-4 4v-4H4zM8 9h8M8 12.500h5',
+  number: 'M9.500 4L7.500 20M16.500 4l-2 16M4.500 9h16M3.500 15h16',
+  [REASONS]: 'M4 8h6M7 5v6M14 16h6M17 4L7 20',
   sheets: 'M6 3h9l4 4v14H6zM9.500 12h6M9.500 16h6',
   slide: 'M4 5h16v12H4zM8 9.500h8M8 13h5M12 17v3',
   swot: 'M4 4h7v7H4zM13 4h7v7h-7zM4 13h7v7H4zM13 13h7v7h-7z',
@@ -31,6 +33,7 @@ const ICONS = {
 
 /** @param {Definition} item @returns {string} its ballot form, or its type of slide */
 export function typeOf(item) {
+  if (item.role === REASONS) return REASONS;
   if (item.kind === 'vote') return kindOf(item.method, /** @type {any} */ (item)).ballot ?? 'choice';
   return item.deck ? 'deck' : item.questions === undefined ? item.kind : 'questions';
 }

@@ -2,7 +2,9 @@
 
 import { words } from '#words/samples';
 import { isSwot } from '../../shared/categories.js';
+import { chartLayoutOf } from '../../shared/chart_layout.js';
 import { toNumber } from '../../shared/numbers.js';
+import { METHODS } from '../../shared/question_types.js';
 import { firstValues, paramsOf } from '../editor/draft_rule.js';
 import { purposeIn } from '../editor/purpose.js';
 import { build, kindOfDraft, pickIn } from './item_draft.js';
@@ -10,61 +12,36 @@ import { build, kindOfDraft, pickIn } from './item_draft.js';
 /** @typedef {import('../../shared/wire.js').Item} Item */
 /** @typedef {import('../../shared/wire.js').Lang} Lang */
 
-/** The result layout and unit of each method, as in the server's table. A star marks scores that are shares of a whole. */
-const FORMS = {
-  sums: 'plurality:votes* approval:votes* qa_upvotes:votes* dots:points* allocation:points* borda:points quadratic:net_votes pairwise_comparison:wins',
-  ratings: 'agreement:agreement score:ratings',
-  grades: 'majority_judgment:grades',
-  estimates: 'delphi:ratings',
-  matrix: 'priority_matrix:total',
-  duels: 'condorcet:duels ranked_pairs:places schulze:places',
-  rounds: 'irv:votes stv:votes star:points',
-  budget: 'pb_greedy:votes pb_mes:votes',
-  committee: 'seq_pav:gain seq_phragmen:load',
-  concordance: 'concordance:places',
-  words: 'words:mentions',
-  sheets: 'sheets:answers',
-};
 const VOTES = [10, 7, 4, 2, 8, 5, 3, 6, 9, 1];
 const VOTERS = 23;
 /** Mistakes that leave parameters which cannot be drawn. */
 const UNDRAWABLE = ['min', 'max', 'dots', 'total', 'credits', 'grades', 'axes', 'steps', 'seats', 'max_words'];
 
-/** @param {string} method @returns {Omit<import('../../shared/wire.js').Form, 'ballot'>} */
-export function formOf(method) {
-  for (const [result, methods] of Object.entries(FORMS)) {
-    const [, unit, star] = new RegExp(`\\b${method}:(\\w+)(\\*?)`).exec(methods) ?? [];
-    if (unit) return { result: /** @type {any} */ (result), unit, shares: star === '*' };
-  }
-  return { result: 'sums', unit: 'votes', shares: false };
-}
-
-/** The chart's layout, as the server would report it. @param {string} method @param {import('../../shared/wire.js').Params} params @param {number} options @returns {import('../../shared/wire.js').ChartLayout} */
-export function chartLayoutOf(
-  method,
-  { grades, axes = [], model, min = 0, max = grades ? grades.length - 1 : 10 },
-  options,
-) {
-  const { result, unit } = formOf(method);
-  /** @type {Record<string, Partial<import('../../shared/wire.js').ChartLayout>>} */
-  const layouts = {
-    sums: unit !== 'wins' ? {} : model === 'bradley_terry' ? { unit: 'ability' } : { scale: [0, 100] },
-    ratings: { kind: 'diverging', unit: 'mean', scale: [min, max] },
-    grades: { kind: 'diverging', unit: 'grade', scale: [min, max] },
-    estimates: { kind: 'range', unit: 'median', scale: [min, max] },
-    matrix: axes.length > 1 ? { kind: 'plane' } : {},
-    duels: { unit: 'duel_wins' },
-    rounds: unit === 'votes' ? { unit: 'last_votes' } : {},
-    committee: { unit: 'votes' },
-    concordance: { unit: 'mean_rank', scale: [Math.max(2, options), 1] },
-    words: { kind: 'terms' },
-    sheets: { kind: 'none' },
-  };
-  return { kind: 'bars', unit, ranked: method === 'borda', ...layouts[result] };
-}
-
 /** @param {Lang} lang @param {string} key @returns {string[]} */
 const samples = (lang, key) => (words[lang] ?? words.en)[key].split('|');
+
+/** @param {{id: string, text: string}[]} options @param {Lang} lang @returns {import('../../shared/wire.js').OptionReasons[]} */
+function sampleReasons(options, lang) {
+  const side = (/** @type {string} */ key) =>
+    samples(lang, key).map((text, at) => ({ text, count: Math.max(1, 4 - 2 * at) }));
+  return options.map((option) => ({ ...option, for: side('simulated_for'), against: side('simulated_against') }));
+}
+
+/** Five equal ranges from the lowest possible answer on. @param {Item} item @returns {import('../../shared/wire.js').SheetLine[]} */
+function sampleHistogram({ options = [], params = {} }) {
+  const least = Math.ceil(Number(params.min ?? 0)),
+    width = Math.min(10, Math.max(1, Math.floor((Number(params.max ?? Infinity) - least) / 5))),
+    edge = (/** @type {number} */ at) => least + at * width;
+  const names = [
+    { say: 'bin_below', to: edge(1) },
+    ...[1, 2, 3].map((at) => ({ say: 'bin_until', from: edge(at), to: edge(at + 1) })),
+    { say: 'bin_from', from: edge(4) },
+  ];
+  return [
+    { id: options[0].id, value: edge(2), notes: [{ say: 'number_middle', from: edge(1), to: edge(3) }] },
+    ...[2, 3, 2, 2, 1].map((value, at) => ({ id: `bin:${at + 1}`, value, notes: [names[at]] })),
+  ];
+}
 
 /** The draft as an open item. What is still empty gets a placeholder. @param {import('./item_draft.js').Draft} draft @returns {Item} */
 export function previewItem(draft) {
@@ -80,14 +57,16 @@ export function previewItem(draft) {
   const params = wrong.some(({ at }) => UNDRAWABLE.includes(at))
       ? { ...item.params, ...defaults(), quorum: undefined }
       : item.params,
-    options = item.options?.length === 0 ? blanks : item.options,
-    chart = chartLayoutOf(draft.method, params ?? {}, options?.length ?? 0);
+    options = item.options?.length !== 0 ? item.options : kind.ballot === 'number' ? [{ id: '1', text: '…' }] : blanks,
+    chart = chartLayoutOf(draft.method, params ?? {}, options?.length ?? 0),
+    { form: result, unit, has_shares: shares } = METHODS[draft.method] ?? METHODS.plurality;
   return {
     ...item,
-    form: { ballot: kind.ballot ?? 'choice', ...formOf(draft.method), chart },
+    form: { ballot: kind.ballot ?? 'choice', result, unit, shares, chart },
     decides: purposeIn(draft.method, draft.value) !== 'poll',
     params,
     options,
+    ...(params?.reasons && { reasons: sampleReasons(blanks, lang) }),
   };
 }
 
@@ -167,7 +146,7 @@ export function sampleTally(item, lang) {
     ballots,
     voters: ballots + 3,
     result: /** @type {any} */ (result),
-    sheet: { lines },
+    sheet: { lines: form?.result === 'histogram' ? sampleHistogram(item) : lines },
   };
 }
 

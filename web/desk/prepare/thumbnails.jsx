@@ -7,12 +7,12 @@ import { useDesk } from '../components/context.js';
 import { Disclosure } from '../components/fields.jsx';
 import { Menu } from '../components/menu.jsx';
 import { deckName } from '../deck/decks.js';
-import { METHODS, OPEN_ANSWERS } from '../editor/catalogue.js';
+import { METHODS, OPEN_ANSWERS, REASONS } from '../editor/catalogue.js';
 import { openPasteAgenda } from '../paste/agenda_dialog.jsx';
 import { isSurvey } from '../survey/survey.js';
 import { outdatedLanguages } from '../translations/outdated.js';
 import { Cached } from './cached.jsx';
-import { addSlide, addVote, moveRow, rowsOf } from './commands.js';
+import { addReasons, addSlide, addVote, moveRow, rowsOf } from './commands.js';
 import { COMMON_TYPES, KindIcon, kindName, typeName, typeOf } from './kinds.jsx';
 import { useReorder } from './use_reorder.js';
 
@@ -42,6 +42,7 @@ export function AddButtons({ prefix = '' }) {
   return (
     <div class="add-kinds">
       {[...COMMON_TYPES, ...(is_live ? ['sheets'] : [])].map(vote)}
+      {button('add-reasons', REASONS, typeName(i18n, REASONS), () => addReasons(desk))}
       {button('add-slide', 'slide', i18n.t('kind_slide'), () => addSlide(desk))}
       {button('add-swot', 'swot', i18n.t('kind_swot'), () => addSlide(desk, 'swot'))}
       {is_live && button('add-questions', 'questions', i18n.t('qa_slide'), () => addSlide(desk, 'questions'))}

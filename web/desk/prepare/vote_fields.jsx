@@ -2,11 +2,12 @@
 
 import { useRef } from 'preact/hooks';
 import { lengthOf } from '../../phone/kinds/texts/typed.js';
+import { asksForReasons } from '../../shared/reasons.js';
 import { isWeighted } from '../../shared/result_status.js';
 import { SECRECIES } from '../../shared/secrecy.js';
 import { Choice } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
-import { Checkbox, Disclosure, SelectField } from '../components/fields.jsx';
+import { Checkbox, Disclosure, SelectField, TextField } from '../components/fields.jsx';
 import { Note } from '../components/text.jsx';
 import { ELECTORATE, METHODS, OPEN_ANSWERS, hasOptions, questionType } from '../editor/catalogue.js';
 import { chartsFor } from '../editor/chart_types.js';
@@ -14,6 +15,7 @@ import { BATCH_SIZES, isSecrecyLocked } from '../editor/draft.js';
 import { purposeIn } from '../editor/purpose.js';
 import { oneLine } from '../editor/revision.js';
 import { linesIn } from '../paste/cells.js';
+import { ReasonsFields } from '../reasons/fields.jsx';
 import { isSurvey } from '../survey/survey.js';
 import { Cached } from './cached.jsx';
 import { build, kindOfDraft, pickIn, rulesOf, withValue } from './item_draft.js';
@@ -22,8 +24,9 @@ import { isWholeVote, pasteOptions, withQuestionType } from './paste_options.js'
 import { PurposeField } from './purpose_field.jsx';
 import { Rows } from './rows.jsx';
 import { RuleField, summaryOf } from './rule_fields.jsx';
-import { ItemText, NumberField, useDraft } from './text_field.jsx';
-import { withTitle } from './texts.js';
+import { ItemText, NumberField, textAttributes, useDraft } from './text_field.jsx';
+import { withText, withTitle } from './texts.js';
+import { TranslationNote } from './translation_note.jsx';
 import { WeightSetting } from './weight_setting.jsx';
 
 /** @typedef {{draft: import('./item_draft.js').Draft}} Props */
@@ -90,15 +93,23 @@ function ResultsSetting({ draft, is_weighted }) {
   const { t, set, invalid } = useDraft(draft),
     limit = useDesk().state.workshop?.group_limit ?? 1,
     { results, batch, secrecy } = draft.value,
-    is_secret = secrecy === 'secret';
-  const chosen = results !== 'live' || is_secret ? 'hidden' : (batch ?? limit) === 1 ? 'every' : 'batches';
+    is_secret = secrecy === 'secret',
+    is_number = draft.method === 'number';
+  const chosen =
+    results !== 'live' || is_secret ? 'hidden' : (batch ?? limit) === 1 && !is_number ? 'every' : 'batches';
   const choices = {
     every: { results: 'live', batch: 1 },
     batches: { results: 'live', batch: limit >= BATCH_SIZES.least ? limit : FALLBACK_BATCH },
     hidden: { results: 'hidden', batch: undefined },
   };
   const waits = is_weighted && chosen !== 'hidden' && batch === undefined,
-    hint = is_secret ? 'display_secret' : waits ? 'results_at_close' : `display_${chosen}_hint`;
+    hint = is_secret
+      ? 'display_secret'
+      : is_number && chosen !== 'hidden'
+        ? 'display_number'
+        : waits
+          ? 'results_at_close'
+          : `display_${chosen}_hint`;
   return (
     <Disclosure label={t('setting_results')} value={t(`display_${chosen}`)} act="setting-results">
       <div class="choices" role="radiogroup" aria-label={t('display_title')}>
@@ -110,13 +121,13 @@ function ResultsSetting({ draft, is_weighted }) {
             act={`results-${name}`}
             label={t(`display_${name}`)}
             checked={name === chosen}
-            disabled={is_secret && name !== 'hidden'}
+            disabled={is_secret ? name !== 'hidden' : is_number && name === 'every'}
             onChange={() => set(changes)}
           />
         ))}
       </div>
       <Note data-part="display-hint" text={t(hint)} />
-      {chosen === 'batches' && (
+      {chosen === 'batches' && !is_number && (
         <NumberField
           label={t('field_batch')}
           name="batch"
@@ -279,6 +290,29 @@ function OptionsSetting({ draft }) {
   );
 }
 
+/** A number question's unit is the text of its only option. @param {Props} props */
+function UnitField({ draft }) {
+  const { t, edit, invalid } = useDraft(draft),
+    [unit] = draft.value.options ?? [];
+  const onChange = (/** @type {string} */ typed) =>
+    edit((now) => {
+      const [first = { id: `o1${now.suffix}` }, ...others] = now.value.options ?? [];
+      return withValue(now, { options: [{ ...first, text: withText(first.text, typed, now.languages) }, ...others] });
+    }, 'unit');
+  return (
+    <>
+      <TextField
+        {...textAttributes(draft, unit?.text, t('unit_hint'))}
+        label={t('field_unit')}
+        name="unit"
+        aria-invalid={invalid('options')}
+        onChange={onChange}
+      />
+      {unit && <TranslationNote draft={draft} path={`options/${unit.id}/text`} />}
+    </>
+  );
+}
+
 /** Everything below the options. @param {Props} props */
 function Settings({ draft }) {
   const { t, set } = useDraft(draft),
@@ -287,7 +321,7 @@ function Settings({ draft }) {
     kind = kindOfDraft(draft),
     has_options = hasOptions(kind),
     is_live = !isSurvey(state),
-    is_weighted = isWeighted(value, state.workshop?.groups ?? []);
+    is_weighted = isWeighted({ ...value, method }, state.workshop?.groups ?? []);
   const purpose = purposeIn(method, value),
     folded = kind.fields.filter((field) => isFolded(field, purpose)),
     // A motion has one outcome, and a tie rejects it.
@@ -309,7 +343,7 @@ function Settings({ draft }) {
         ) : (
           <RuleSettings draft={draft} name="rules" fields={[...rules, ...ELECTORATE]} />
         )}
-        {has_options && <OptionsSetting draft={draft} />}
+        {has_options && kind.ballot !== 'number' && <OptionsSetting draft={draft} />}
         <Disclosure
           label={t('setting_note')}
           value={pickIn(draft.languages)(value.note) || t('setting_none')}
@@ -327,7 +361,9 @@ export function VoteFields({ draft }) {
   const { t, edit } = useDraft(draft),
     { items, workshop } = useDesk().state,
     { value, method, rules, electorate, languages } = draft,
-    has_options = hasOptions(kindOfDraft(draft));
+    is_number = method === 'number',
+    has_options = hasOptions(kindOfDraft(draft)) && !is_number;
+  if (asksForReasons(value)) return <ReasonsFields draft={draft} />;
   const settings = JSON.stringify([
     { ...value, title: 0, options: 0, speaker_note: 0, outdated: 0, originals: 0 },
     build(draft).wrong,
@@ -354,6 +390,7 @@ export function VoteFields({ draft }) {
         placeholder={t('question_hint')}
         onPaste={onPaste}
       />
+      {is_number && <UnitField draft={draft} />}
       {has_options && <Rows draft={draft} list="options" label={t('conflict_options')} />}
       {((has_options && method !== 'sheets') || value.decides) && <PurposeField draft={draft} />}
       <Cached by={[settings, method, rules, electorate, languages, items, workshop]}>

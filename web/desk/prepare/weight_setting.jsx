@@ -12,7 +12,7 @@ export function WeightSetting({ draft }) {
     { group_weights, ...others } = draft.value.params ?? {};
   // An agenda file can give a vote weights of its own, which a checkbox would lose.
   const has_own = others.group_mode === 'share' || Object.keys(group_weights ?? {}).length > 0;
-  if (has_own || draft.method === 'sheets' || !isWeighted({ params: {} }, groups)) return null;
+  if (has_own || ['sheets', 'number'].includes(draft.method) || !isWeighted({ params: {} }, groups)) return null;
   return (
     <Checkbox
       act="toggle-weights"

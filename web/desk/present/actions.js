@@ -3,6 +3,7 @@
 
 import { isVoid } from '../../shared/annulled.js';
 import { isByTables } from '../../shared/projects.js';
+import { asksForReasons } from '../../shared/reasons.js';
 import { standingRound } from '../../shared/result.js';
 import { isWithheld } from '../../shared/result_status.js';
 import { isSealed } from '../../shared/secrecy.js';
@@ -14,6 +15,7 @@ import { outcomesOf } from '../ideas/outcomes.js';
 import { tiedIn } from '../ideas/runoff.js';
 import { sourceOf } from '../ideas/source_changes.js';
 import { hasProgress } from '../projects/progress.js';
+import { takesReasons } from '../reasons/request.js';
 import { sampleStep } from '../sample/steps.js';
 import { isSurvey } from '../survey/survey.js';
 import { surveyStep } from '../survey/survey_step.js';
@@ -69,7 +71,10 @@ function appearanceOf(desk, item, next) {
     return { act: 'next-question', label, ...(text && { detail: `\u2068${text}\u2069` }) };
   }
   if (next.do === 'plan') return { act: 'to-plan', label: t('act_plan') };
-  if (next.option !== undefined) return { act: 'turn', label: t('act_poster') };
+  if (next.do === 'repeat')
+    return { act: 'vote-again', icon: 'round', label: t('act_vote_again'), detail: i18n.pick(target.title).text };
+  if (next.option !== undefined)
+    return { act: 'turn', label: t(asksForReasons(target) ? 'act_next_option' : 'act_poster') };
   if (next.do === 'turn') {
     const detail = t(ui.seen.story ? 'step' : 'page', { page: next.page ?? 0, pages: ui.seen.pages });
     return { act: 'turn', label: t(ui.seen.story ? 'act_turn_step' : 'act_turn'), detail };
@@ -200,6 +205,12 @@ export function others(desk, item) {
   if (next !== 'carry' && !item.runoff_of && outcomesOf(state, item, standingRound(item)).outcomes.length > 1)
     add('carry', carryLabel(desk, item), 'vote', () => commands.carry(item));
   return row;
+}
+
+/** @param {Desk} desk @param {Item} item @returns {ButtonProps[]} */
+export function reasonsActs({ t, state, dialogs }, item) {
+  if (!takesReasons(item) || !item.options?.length || isSurvey(state)) return [];
+  return [{ act: 'ask-reasons', label: t('reasons_ask'), icon: 'people', run: () => dialogs.reasons(item) }];
 }
 
 /** Only a vote asks first: people could change their votes after seeing the result. @param {Desk} desk @param {Item} item */

@@ -5,7 +5,7 @@ import { useDesk } from '../components/context.js';
 import { Menu } from '../components/menu.jsx';
 import { turnoutOf, turnoutWords } from '../state/turnout.js';
 import { viewedRound } from '../state/ui.js';
-import { others, primary, roundActs, toRecords } from './actions.js';
+import { others, primary, reasonsActs, roundActs, toRecords } from './actions.js';
 import { Countdown } from './countdown.jsx';
 import { pageButtons } from './projector_buttons.js';
 
@@ -39,7 +39,7 @@ export function Controls({ item }) {
           act="more-steps"
           tone="plain"
           label={t('more_steps')}
-          list={[...steps.slice(BESIDE_MAX), ...roundActs(desk, item, round)]}
+          list={[...steps.slice(BESIDE_MAX), ...reasonsActs(desk, item), ...roundActs(desk, item, round)]}
         />
       </div>
     </div>

@@ -1,6 +1,7 @@
 // What the main button and the next key do. From any state, they lead to the end of the agenda without a refusal. Pure.
 
 import { isByTables } from '../../shared/projects.js';
+import { asksForReasons } from '../../shared/reasons.js';
 import { standingRound } from '../../shared/result.js';
 import { itemsInOrder } from '../../shared/store.js';
 import { isToCarry } from '../ideas/carry.js';
@@ -9,12 +10,16 @@ import { mergesNext } from '../ideas/merge_step.js';
 import { dueRunoff, hasItsTie, isRunoffDue, tiedIn } from '../ideas/runoff.js';
 import { awaitsSource, changesOf, dependantsOf, sourceOf } from '../ideas/source_changes.js';
 import { questionStep } from '../questions/question_step.js';
+import { isPassedBy, voteToRepeat } from '../reasons/request.js';
 import { isStory } from '../sample/story.js';
 import { isShown, isWaitingForOptions, turned } from '../state/steps.js';
 import { isCarrying, outcomeKey } from '../state/ui.js';
 
 /** @typedef {import('../state/steps.js').Step} Step */
 /** @typedef {import('../state/ui.js').Ui} Ui */
+
+/** Reasons about a vote that has no options cannot be asked for. @param {Item} item */
+const lacksOptions = (item) => asksForReasons(item) && item.status === 'waiting' && !item.reasons;
 
 /** @param {Item} item @param {Step['why']} [why] @returns {Step} */
 const show = ({ id }, why) => ({ do: 'show', item: id, view: 'item', ...(why && { why }) });
@@ -49,7 +54,8 @@ export function upcomingStep(state, ui, item) {
   if (!is_shown) return show(item);
   if (!day.isDetour(item) && mergesNext(state, ui)(item)) return { do: 'merge', item: item.id };
   // The sample does not stop at each project, so that it stays short.
-  const seen = isStory(state.workshop, state.order) && !stage.option ? { ...ui.seen, posters: [] } : ui.seen;
+  const seen =
+    isStory(state.workshop, state.order) && !stage.option && isByTables(item) ? { ...ui.seen, posters: [] } : ui.seen;
   return turned(stage, seen, 1) ?? day.followUp(item) ?? day.leave(item);
 }
 
@@ -96,6 +102,7 @@ function createDay(state, passed) {
   /** For a vote that is waiting. @param {Item} item @returns {Step | null} */
   function begin(item) {
     if (isWaitingForOptions(item)) return supply(item) ?? leave(item);
+    if (lacksOptions(item)) return leave(item);
     if (!item.runoff_of) return refresh(item) ?? { do: 'open', item: item.id };
     const source = sourceOf(state, item);
     return hasItsTie(state, item) || !source ? { do: 'open', item: item.id } : show(source, 'source');
@@ -104,6 +111,8 @@ function createDay(state, passed) {
   /** What a result that the room has seen still calls for. @param {Item} item @returns {Step | null} */
   function followUp(item) {
     if (item.kind !== 'vote') return null;
+    const repeated = voteToRepeat(state, item);
+    if (repeated) return { do: 'repeat', item: repeated.id };
     if (item.runoff_of) {
       const source = sourceOf(state, item);
       if (!source) return null;
@@ -122,6 +131,7 @@ function createDay(state, passed) {
 
   /** Whether the agenda stops at it in turn. A vote that waits for a later one comes after that. @param {Item} item */
   function isInTurn(item) {
+    if (isPassedBy(state, item) || lacksOptions(item)) return false;
     if (item.runoff_of) return isRunoffDue(state, item);
     if (!isWaitingForOptions(item)) return true;
     const source = sourceOf(state, item);

@@ -5,7 +5,7 @@ import { ballotOf, fraction } from './ballots.js';
 
 /** @typedef {import('../../shared/wire.js').Ballot} Ballot */
 /** @typedef {{index: number, token: string, name: string, group: string | null}} Participant */
-/** @typedef {(kind: 'words' | 'ideas' | 'swot' | 'projects' | 'partners' | 'steps' | 'indicators' | 'questions') => string[]} SampleTexts */
+/** @typedef {(kind: 'words' | 'ideas' | 'for' | 'against' | 'swot' | 'projects' | 'partners' | 'steps' | 'indicators' | 'questions') => string[]} SampleTexts */
 
 /**
  * @param {Participant} who @param {number} count of all simulated participants @param {Item} item
@@ -17,9 +17,19 @@ export function answersOf(who, count, item, texts, year) {
     return (item.options ?? []).flatMap(({ id }, place) =>
       place % count === who.index ? [{ table: id, after: 0, sheets: [projectOf(who, item, place, texts, year)] }] : [],
     );
+  if (item.params?.reasons) return reasonsOf(who, item, texts);
   const sayings = texts(isSwot(categoriesOf(item)) ? 'swot' : item.as === 'cards' ? 'ideas' : 'words');
   const ballot = ballotOf(who.token, who.group, item, sayings);
   return ballot ? [ballot] : [];
+}
+
+/** One reason, for or against one option. @param {Participant} who @param {Item} item @param {SampleTexts} texts @returns {Ballot[]} */
+function reasonsOf({ token }, { id, reasons = [] }, texts) {
+  /** @template Entry @param {Entry[]} list @param {string} what */
+  const pick = (list, what) => list[Math.floor(fraction(token, id, what) ** 2 * list.length)];
+  const side = fraction(token, id, 'side') < 0.6 ? 'for' : 'against',
+    option = pick(reasons, 'option');
+  return option ? [{ words: [pick(texts(side), 'text')], categories: [`${side}:${option.id}`] }] : [];
 }
 
 /**

@@ -1,6 +1,8 @@
 // What a voter of a stakeholder group wants, as valid ballots. Pure: the same voter and item give the same ballot, so a
 // run can be repeated; the groups differ, so that results by group have something to show.
 
+import { METHODS } from '../../shared/question_types.js';
+
 /** @typedef {import('../../shared/wire.js').Ballot} Ballot */
 /** @typedef {{id: string, method?: string, options: {id: string}[], params: any}} Vote */
 /** @typedef {{id: string, want: number}} Wish */
@@ -170,34 +172,37 @@ function texts(voter, item, mood, sayings) {
   ];
 }
 
-/** By method: the ballot of a voter who wants `wanted`, most wanted first. @type {Record<string, (mind: Mind) => Ballot>} */
+/** Most answers are near the lower end, as with sizes and amounts. @param {Record<string, any>} params @param {number} share from 0 to 1 */
+function numberOf({ min = 0, max = Infinity, decimals = 0 }, share) {
+  const [least, most] = [Number(min), Number(max)];
+  return (least + Math.min(most - least, 80) * (0.02 + 0.18 * share + 0.8 * share ** 6)).toFixed(decimals);
+}
+
+/** By ballot form: the ballot of a voter who wants `wanted`, most wanted first. @type {Record<string, (mind: Mind) => Ballot>} */
 const ballots = {
-  plurality: ({ wanted }) => ({ choice: wanted[0].id }),
+  choice: ({ wanted }) => ({ choice: wanted[0].id }),
   approval: ({ wanted, item }) => ({ approve: approvals(wanted, item.params) }),
-  qa_upvotes: ({ wanted }) => ({ approve: approvals(wanted, {}) }),
+  budget: ({ wanted }) => ({ approve: approvals(wanted, {}) }),
   // One voter in six keeps a point back, where the item allows it.
   dots: ({ wanted, item, chance }) => ({ points: shares(wanted, item.params, chance('spare') < 1 / 6 ? 1 : 0) }),
-  allocation: ({ wanted, item }) => ({ points: portions(wanted, item.params) }),
-  quadratic: ({ wanted, item, chance }) => ({ points: squares(wanted, item.params, chance('against') < 1 / 4) }),
-  score: ({ wanted, item, chance }) => ({ scores: ratings(wanted, item.params, chance) }),
-  priority_matrix: ({ voter, group, item, mood }) => ({ scores: axisRatings(voter, group, item, mood) }),
-  majority_judgment: ({ wanted, item, chance }) => ({
-    scores: ratings(wanted, { min: 0, max: item.params.grades.length - 1 }, chance),
+  points: ({ wanted, item: { params }, chance }) => ({
+    points: params.credits ? squares(wanted, params, chance('against') < 1 / 4) : portions(wanted, params),
   }),
-  borda: ({ wanted, item, chance }) => ({ ranking: order(wanted, item.params, chance('patience')) }),
-  pairwise_comparison: ({ voter, wanted, item }) => ({ pairs: duels(voter, wanted, item) }),
+  scores: ({ wanted, item: { params }, chance }) => ({
+    scores: ratings(wanted, params.grades ? { min: 0, max: params.grades.length - 1 } : params, chance),
+  }),
+  matrix: ({ voter, group, item, mood }) => ({ scores: axisRatings(voter, group, item, mood) }),
+  ranking: ({ wanted, item, chance }) => ({ ranking: order(wanted, item.params, chance('patience')) }),
+  pairs: ({ voter, wanted, item }) => ({ pairs: duels(voter, wanted, item) }),
+  number: ({ item, chance }) => ({ number: numberOf(item.params, chance('number')) }),
   // The sayings belong to the categories in turn.
-  words({ voter, item, mood, sayings }) {
+  texts({ voter, item, mood, sayings }) {
     const words = texts(voter, item, mood, sayings),
       { categories } = item.params;
     if (!categories) return { words };
     return { words, categories: words.map((word) => categories[sayings.indexOf(word) % categories.length].id) };
   },
 };
-for (const method of ['agreement', 'delphi', 'star']) ballots[method] = ballots.score;
-for (const method of ['condorcet', 'schulze', 'ranked_pairs', 'irv', 'stv', 'concordance'])
-  ballots[method] = ballots.borda;
-for (const method of ['pb_greedy', 'pb_mes', 'seq_pav', 'seq_phragmen']) ballots[method] = ballots.qa_upvotes;
 
 /**
  * @param {string} voter any word that is this voter's own
@@ -209,7 +214,7 @@ for (const method of ['pb_greedy', 'pb_mes', 'seq_pav', 'seq_phragmen']) ballots
  * @returns {Ballot|null} null for a method that is not known here
  */
 export function ballotOf(voter, group, item, sayings, mood = 0, wants = undefined) {
-  const make = ballots[item.method ?? ''];
+  const make = ballots[METHODS[item.method ?? '']?.ballot];
   const options = item.options ?? [];
   if (!make || (options.length === 0 && item.method !== 'words')) return null;
   const vote = { id: item.id, options, params: item.params ?? {} };

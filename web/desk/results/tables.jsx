@@ -98,34 +98,37 @@ export function ResultTables({ item, tally, ...how }) {
     { sheet } = tally;
   const tieOf = (/** @type {string} */ id) =>
     sheet?.lines?.find((line) => line.id === id)?.notes?.find(({ say }) => say.startsWith('tied_'));
-  return tablesOf(i18n, item, tally, how).map(({ name, caption, head, lines, remarks }, at) => (
-    <section key={at} class="outcome">
-      {at > 0 && <h4 class="side-title">{name}</h4>}
-      <div class="outcome-frame" tabindex={0} role="region" aria-label={caption}>
-        <table class="outcome-table">
-          <TableHead headings={head} />
-          <tbody>
-            {lines.map(({ id, cells, lead, number, words }, row, _, tie = at === 0 && tieOf(id)) => (
-              <tr key={row} data-option={id || undefined} data-lead={lead || undefined}>
-                <th scope="row">
-                  {number && <span class="bar-number num">{number}</span>}
-                  <Words words={words} />
-                  {lead && <Adopted />}
-                  {tie && <span class="bar-why">{saidText(i18n, item, tie)}</span>}
-                </th>
-                {cells.slice(1).map((cell, column) => (
-                  <td key={column} class="num">
-                    <bdi>{cell}</bdi>
-                  </td>
-                ))}
-              </tr>
-            ))}
-          </tbody>
-        </table>
-      </div>
-      {remarks && <p class="outcome-says">{remarks}</p>}
-    </section>
-  ));
+  // The histogram's bars have the figures of its second table.
+  return tablesOf(i18n, item, tally, how)
+    .slice(0, item.form?.result === 'histogram' ? 1 : undefined)
+    .map(({ name, caption, head, lines, remarks }, at) => (
+      <section key={at} class="outcome">
+        {at > 0 && <h4 class="side-title">{name}</h4>}
+        <div class="outcome-frame" tabindex={0} role="region" aria-label={caption}>
+          <table class="outcome-table">
+            <TableHead headings={head} />
+            <tbody>
+              {lines.map(({ id, cells, lead, number, words }, row, _, tie = at === 0 && tieOf(id)) => (
+                <tr key={row} data-option={id || undefined} data-lead={lead || undefined}>
+                  <th scope="row">
+                    {number && <span class="bar-number num">{number}</span>}
+                    <Words words={words} />
+                    {lead && <Adopted />}
+                    {tie && <span class="bar-why">{saidText(i18n, item, tie)}</span>}
+                  </th>
+                  {cells.slice(1).map((cell, column) => (
+                    <td key={column} class="num">
+                      <bdi>{cell}</bdi>
+                    </td>
+                  ))}
+                </tr>
+              ))}
+            </tbody>
+          </table>
+        </div>
+        {remarks && <p class="outcome-says">{remarks}</p>}
+      </section>
+    ));
 }
 
 /** @param {{item: Item, groups: import('../../shared/wire.js').GroupTally[], shown: boolean}} props */

@@ -5,11 +5,13 @@ import { asItStands } from '../../shared/annulled.js';
 import { categoriesOf } from '../../shared/categories.js';
 import { isRanked } from '../../shared/chart_model.js';
 import { hasVerdict } from '../../shared/decision.js';
+import { asPollOfRanges, isNumberQuestion, numberSentence } from '../../shared/histogram.js';
 import { barsOf } from '../../shared/in_words.js';
 import { noticesOf } from '../../shared/notices.js';
 import { isBars } from '../../shared/outcome.js';
 import { isByTables } from '../../shared/projects.js';
 import { showsCheckCode } from '../../shared/purpose.js';
+import { asksForReasons } from '../../shared/reasons.js';
 import { remarksOf } from '../../shared/remarks.js';
 import { isWithheld } from '../../shared/result_status.js';
 import { isSealed } from '../../shared/secrecy.js';
@@ -43,7 +45,8 @@ export function VoteResult({ item: planned }) {
     has_grid = by_tables && status !== 'waiting',
     has_options = (item.options ?? []).length > 0,
     has_groups = !by_tables && has_options && (tally?.groups?.length ?? 0) > 0,
-    has_categories = categoriesOf(item).length > 0;
+    has_categories = categoriesOf(item).length > 0 || asksForReasons(item),
+    is_number = isNumberQuestion(item);
   const shown = is_counted && !ui.hidden && !by_tables,
     ranked = isRanked(item, final, ui.order),
     by_group = has_groups && ui.cut === 'groups',
@@ -60,16 +63,18 @@ export function VoteResult({ item: planned }) {
   return (
     <section class="live stack gap-2" aria-label={t('result')} data-waiting={status === 'waiting' || undefined}>
       <header class="live-head row">
-        {(has_options || is_counted) && <h3 class="side-title">{t(heading)}</h3>}
+        {((has_options && !is_number) || is_counted) && <h3 class="side-title">{t(heading)}</h3>}
         <ViewSwitches
           item={item}
           round={round}
           has_groups={has_groups}
-          ranked={shown && has_options && !by_group ? ranked : undefined}
+          ranked={shown && has_options && !is_number && !by_group ? ranked : undefined}
         />
       </header>
       <NoticeList lines={notices.filter(({ is_detail }) => !is_detail)} />
-      {isSealed(item) && round === item.round && <Note class="sealed" data-part="sealed" text={t('secret_waits')} />}
+      {isSealed(item) && round === item.round && (
+        <Note class="sealed" data-part="sealed" text={t(asksForReasons(item) ? 'reasons_waits' : 'secret_waits')} />
+      )}
       {ui.hidden && (is_counted || has_grid) && (
         <p class="soft small">{t(by_tables ? 'hidden_here_tables' : 'hidden_here')}</p>
       )}
@@ -89,7 +94,11 @@ export function VoteResult({ item: planned }) {
         </div>
       )}
       {is_cut && <Note class="sealed" data-part="untold" text={t(why_cut, { more: result?.untold ?? 0 })} />}
-      {has_options && !has_grid && !by_group && (
+      {is_number && shown && tally && !by_group && !final && (
+        <Note class="decision" text={numberSentence(i18n, item, tally)} />
+      )}
+      {is_number && shown && tally && !by_group && <Histogram item={item} tally={tally} final={final} />}
+      {has_options && !is_number && !has_grid && !by_group && (
         <Bars {...barsOf(i18n, item, tally, { final, ranked, shown, numbered: true })} />
       )}
       {has_grid && !ui.hidden && <ProjectGrid item={item} round={round} />}
@@ -118,6 +127,15 @@ export function VoteResult({ item: planned }) {
         {shown && !by_group && tally?.explained && <Explanation explained={tally.explained} />}
       </footer>
     </section>
+  );
+}
+
+/** @param {{item: Item, tally: import('../../shared/wire.js').Tally, final: boolean}} props */
+function Histogram({ item, tally, final }) {
+  const { i18n } = useDesk(),
+    ranges = asPollOfRanges(i18n, item, tally);
+  return (
+    !!ranges.item.options?.length && <Bars {...barsOf(i18n, ranges.item, ranges.tally, { final, ranked: false })} />
   );
 }
 

@@ -1,5 +1,7 @@
 // What the console does differently in the sample workshop.
 
+import { isByTables } from '../../shared/projects.js';
+import { tallyOf } from '../../shared/store.js';
 import { currentItem } from '../state/ui.js';
 import { SAMPLE_PARTICIPANTS, isStory } from './story.js';
 
@@ -10,6 +12,12 @@ export const addParticipantsButton = ({ t, simulation, change }) => ({
   icon: 'people',
   run: () => [simulation.setCount(SAMPLE_PARTICIPANTS), change({})],
 });
+
+/** Once everybody in the sample has answered, closing needs no confirmation. @param {Desk} desk @param {Item} item */
+export function hasSampleAnswered({ state }, item) {
+  const expected = isByTables(item) ? item.options?.length : state.room.voters;
+  return isStory(state.workshop, state.order) && !!expected && (tallyOf(state, item.id)?.ballots ?? 0) >= expected;
+}
 
 /** Before a vote opens in an empty room, the main button fills the room. @param {Desk} desk @returns {ButtonProps | null} */
 export function sampleStep(desk) {

@@ -3,6 +3,7 @@
 
 import { ballotOf, fraction } from '../rehearsal/ballots.js';
 import { GROUP_SIZES, TOPICS } from '../../samples/hebron.js';
+import { REASONS } from '../../samples/hebron_reasons.js';
 
 /** @typedef {import('../../samples/hebron.js').Topic} Topic */
 /** @typedef {import('../../samples/hebron.js').SampleText} SampleText */
@@ -66,6 +67,15 @@ function sheetOf({ what, lead, with: partner, step, sign, month, cost }, lang, y
   return { ...Object.fromEntries(texts), by, cost: String(cost) };
 }
 
+const REASON_BY_PARTICIPANT = REASONS.flatMap((reason) => Array(reason.writers).fill(reason));
+
+/** Null if the participant's topic is not among the options. @param {number} index @param {Item} item @param {string} lang */
+function reasonOf(index, { reasons = [] }, lang) {
+  const { topic, side, text } = REASON_BY_PARTICIPANT[index % REASON_BY_PARTICIPANT.length],
+    option = reasons.find((one) => topicOf(one.text)?.id === topic);
+  return option ? { words: [inLanguage(text, lang)], categories: [`${side}:${option.id}`] } : null;
+}
+
 /**
  * @param {number} number of the participant, from 0 @param {Item} item @param {string} lang @param {number} year the current one
  * @returns {import('../../shared/wire.js').Ballot | null} null where the sample has nothing prepared
@@ -74,6 +84,7 @@ export function sampleBallot(number, item, lang, year) {
   const index = number % SAMPLE_PARTICIPANTS,
     options = item.options ?? [];
   if (item.id === IDEAS_ITEM) return { words: IDEAS[index].map((text) => inLanguage(text, lang)) };
+  if (item.params?.reasons) return reasonOf(index, item, lang);
   if (item.method === 'sheets') {
     // The first participants each write for one working group.
     const theme = options[number],

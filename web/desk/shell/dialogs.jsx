@@ -9,6 +9,7 @@ import { openWorkshopForm } from '../settings/settings_dialog.jsx';
 import { addVote, editCosts, editItem } from '../prepare/commands.js';
 import { reopen } from '../present/actions.js';
 import { AnnulDialog } from '../present/annul_dialog.jsx';
+import { AskReasonsDialog } from '../reasons/ask.jsx';
 import { wouldOrphan } from '../projects/progress.js';
 import { openRepeatDialog } from '../projects/repeat_dialog.jsx';
 import { canReopen, isWritten } from '../state/ui.js';
@@ -48,6 +49,7 @@ export function createDialogs(desk) {
     edit: (item) => editItem(desk, item),
     costs: (what, after) => editCosts(desk, what, after),
     amend: (item) => openAmendForm(desk, item),
+    reasons: (item) => showDialog(desk, () => <AskReasonsDialog item={item} />),
     annul: (item) => showDialog(desk, () => <AnnulDialog item={item} />),
     latecomers: (item) => void openLatecomersDialog(desk, item),
     reopen: keepingPlan((item) =>

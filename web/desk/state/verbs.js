@@ -4,7 +4,8 @@
 const KINDS = { texts: 'ideas', sheets: 'tables' };
 
 /** The key in the words of the item's kind. @param {Item} item @param {'act_open'|'act_close'|'act_reveal'|'act_hide'|'open_again'|'results_seen'|'results_unseen'|'voted_here'|'voted_of'|'all_voted'|'not_yet'|'have_voted'} key */
-export function verbOf({ form }, key) {
+export function verbOf({ form, role }, key) {
+  if (role === 'reasons' && ['act_open', 'act_reveal', 'act_hide'].includes(key)) return `${key}_reasons`;
   const kind = KINDS[form?.ballot ?? ''];
   return kind ? `${key}_${kind}` : key;
 }

@@ -16,7 +16,8 @@ import { isWaitingForOptions } from './steps.js';
 const limitOf = (state) => state.workshop?.group_limit ?? 1;
 
 /** @param {State} state @param {Item | undefined} item @param {number} count */
-const isTooFew = (state, item, count) => item?.secrecy === 'secret' && limitOf(state) > 1 && count < limitOf(state);
+const isTooFew = (state, item, count) =>
+  item?.secrecy === 'secret' && !item.params?.reasons && limitOf(state) > 1 && count < limitOf(state);
 
 /** Whether a secret vote would be withheld even if everybody who has joined took part. @param {State} state @param {Item | undefined} item */
 export const hasTooFewToOpen = (state, item) => isTooFew(state, item, state.room.voters);
@@ -56,7 +57,8 @@ function needsAskingAgain(state, item) {
 /** Without an explicit `batch` the server protects both cases itself. @param {State} state @param {Item} item @returns {Warning['kind'] | null} */
 function liveWarning(state, item) {
   const is_live = item.status === 'waiting' ? item.results === 'live' : item.status === 'open' && item.revealed;
-  if (!is_live || item.batch === undefined || item.secrecy === 'named' || isByTables(item)) return null;
+  if (!is_live || item.batch === undefined || item.secrecy === 'named' || isByTables(item) || item.method === 'number')
+    return null;
   if (rareWeights(state, item).length > 0) return 'live_weight';
   // Somebody who tries Sawt alone has nobody to hide from.
   const { voters } = state.room;

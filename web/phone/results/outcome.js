@@ -106,9 +106,10 @@ export function createResults(context) {
       setText(base, result && tally ? baseText(i18n, item, tally, final) : '');
       setShown(base, base.textContent !== '');
       if (result && tally) {
-        if (make !== figureFor(item) || !figure) {
-          make = figureFor(item);
-          figure = figureFor(item)(i18n);
+        const createFigure = kindOf(item)?.createFigure ?? figureFor(item);
+        if (make !== createFigure || !figure) {
+          make = createFigure;
+          figure = createFigure(i18n);
           place.replaceChildren(figure.root);
         }
         const marks = marksOf(i18n, item, item.secrecy === 'secret' ? null : mine, kindOf);

@@ -1,6 +1,7 @@
 // From a list of ballots to those that count, each with its content and its weight.
 import { one, read, sum, whole, zero } from './fraction.js';
 import { has } from './lists.js';
+import { answerOf } from './number.js';
 import { sheetsOf } from './sheets.js';
 import { termsOf } from './words.js';
 
@@ -131,6 +132,7 @@ const readers = {
   majority_judgment: (ballot, options, { grades }) => scores(ballot, options, { min: 0, max: grades.length - 1 }),
   priority_matrix: matrix,
   pairwise_comparison: pairs,
+  number: (ballot, options, params) => answerOf(ballot, params, need),
   words: (ballot, options, params) => termsOf(ballot, params, need),
   sheets: (ballot, options, params) => sheetsOf(ballot, options, params, need),
 };

@@ -27,6 +27,9 @@ export function variance(distribution: Map<number, Fraction>): Fraction | null;
 /** The normalised form under which a written response is counted. */
 export function termOf(text: string, languages?: readonly string[], merge_ta_marbuta?: boolean): string;
 
+/** Whether it names a side and an option, as "for:laboratory" does. */
+export function isReasonCategory(text: unknown): boolean;
+
 export type Ballot = Record<string, unknown> & { n?: number; weight?: number | string; group?: string; voter?: string };
 
 export interface BallotFile {

@@ -5,6 +5,7 @@ import { cast } from './ballots.js';
 import * as committees from './committees.js';
 import { Fraction } from './fraction.js';
 import { last as lastOf } from './lists.js';
+import { number } from './number.js';
 import * as rankings from './rankings.js';
 import { agreement, delphi, majority_judgment, priority_matrix, score, shift } from './ratings.js';
 import { sheets } from './sheets.js';
@@ -14,11 +15,11 @@ import { words } from './words.js';
 
 export { Fraction, read, sum, whole, zero } from './fraction.js';
 export { median, variance } from './ratings.js';
-export { termOf } from './words.js';
+export { isReasonCategory, termOf } from './words.js';
 
 const sums = { allocation, approval, borda, dots, plurality, qa_upvotes, quadratic };
 const ofRatings = { agreement, delphi, majority_judgment, priority_matrix, score };
-export const methods = { ...sums, ...ofRatings, ...rankings, ...transfers, ...committees, sheets, star, words };
+export const methods = { ...sums, ...ofRatings, ...rankings, ...transfers, ...committees, number, sheets, star, words };
 
 function countList(file, ballots) {
   const { counted, turnout } = cast(file, ballots);

@@ -59,19 +59,26 @@ const spellingOf = (text) =>
     .replace(/[\s\u0085]+/gu, ' ')
     .trim();
 
+export const isReasonCategory = (text) => typeof text === 'string' && /^(for|against):[\w-]{1,64}$/.test(text);
+
 /** The terms of a ballot, each with its spelling and category. */
-export function termsOf(ballot, { max_words, categories, languages, merge_ta_marbuta }, need) {
+export function termsOf(ballot, { max_words, categories, reasons, languages, merge_ta_marbuta }, need) {
   const list = ballot.words ?? [];
   need(Array.isArray(list) && ballot.words !== null && list.length <= 500);
   if (categories && list.length > 0) {
     need(Array.isArray(ballot.categories) && ballot.categories.length === list.length);
     need(ballot.categories.every((given) => categories.some(({ id }) => id === given)));
   }
+  if (reasons && list.length > 0) {
+    need(Array.isArray(ballot.categories) && ballot.categories.length === list.length);
+    need(ballot.categories.every(isReasonCategory));
+  }
   const terms = new Map();
   list.forEach((text, at) => {
     need(typeof text === 'string' && byteLength(text) <= 1000);
-    const term = termOf(text, languages, merge_ta_marbuta);
-    if (term === '') return;
+    const bare = termOf(text, languages, merge_ta_marbuta);
+    if (bare === '') return;
+    const term = reasons ? `${ballot.categories[at]} ${bare}` : bare;
     if (!terms.has(term)) terms.set(term, { spelling: spellingOf(text) || term, categories: new Set() });
     if (categories) terms.get(term).categories.add(ballot.categories[at]);
   });
@@ -101,6 +108,7 @@ export function words({ counted, params }) {
   const spellingFor = (term) =>
     [...found.get(term).spellings].sort(([a, ofA], [b, ofB]) => ofB.compare(ofA) || byCodePoints(b, a))[0][0];
   const categoriesFor = (term) => {
+    if (params.reasons) return [term.split(' ')[0]];
     const weights = found.get(term).categories;
     const used = params.categories.map(({ id }) => id).filter((id) => weights.has(id));
     return used.sort((a, b) => weights.get(b).compare(weights.get(a)));
@@ -109,6 +117,6 @@ export function words({ counted, params }) {
   return {
     ...byScore(scores, params, counted.length > 0),
     spellings: byTerm(spellingFor),
-    ...(params.categories && { categories: byTerm(categoriesFor) }),
+    ...((params.categories || params.reasons) && { categories: byTerm(categoriesFor) }),
   };
 }

@@ -2,6 +2,7 @@
 
 import { useState } from 'preact/hooks';
 
+import { isNumberQuestion } from '../../shared/histogram.js';
 import { imageUrl } from '../../shared/images.js';
 import { pendingText, staysHidden } from '../../shared/result_status.js';
 import { ruleParts } from '../../shared/rules.js';
@@ -94,7 +95,7 @@ export function BallotView(props) {
       : pendingText(i18n, props.state, item, tally) || ruleParts(i18n, item).join(' · ');
   return (
     <Voting {...props} standing={standing}>
-      {!!item.options?.length && <Options options={item.options} />}
+      {!!item.options?.length && !isNumberQuestion(item) && <Options options={item.options} />}
     </Voting>
   );
 }

@@ -3,6 +3,9 @@ import { Heading } from '../components/heading.jsx';
 import { UserText } from '../components/user_text.jsx';
 import { useProjector } from '../context.js';
 
+/** Reasons about more options than this leave their names to the phones. */
+const NAMED_OPTIONS_MAX = 4;
+
 /**
  * The heading while people answer: the question, its note and its categories.
  * @param {Parameters<typeof Heading>[0]} props
@@ -10,7 +13,10 @@ import { useProjector } from '../context.js';
 export function Briefing(props) {
   const { i18n } = useProjector();
   const { item } = props.scene,
-    categories = categoriesOf(item);
+    categories =
+      item?.params?.reasons && item.reasons && item.reasons.length <= NAMED_OPTIONS_MAX
+        ? item.reasons.map(({ id, text }) => ({ id, name: text }))
+        : categoriesOf(item);
   return (
     <Heading {...props}>
       {item?.note && (

@@ -20,6 +20,7 @@ const SUBTITLE_LENGTH_MAX = 110; // longer findings get a page of their own
 /** @param {import('../../shared/i18n.js').I18n} i18n @param {import('../../shared/wire.js').Item} item */
 function baseOf(i18n, { form }) {
   if (form?.shares) return i18n.t(form.unit === 'points' ? 'base_groups_dots' : 'base_groups');
+  if (form?.result === 'histogram') return i18n.t('median');
   const unit = UNITS[form?.result ?? ''];
   return unit ? i18n.t('base_groups_unit', { unit: i18n.t(unit) }) : i18n.t('groups_places');
 }

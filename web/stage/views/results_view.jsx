@@ -2,6 +2,7 @@
 
 import { dateText } from '../../shared/answers.js';
 import { categoriesOf } from '../../shared/categories.js';
+import { isNumberQuestion } from '../../shared/histogram.js';
 import { compare } from '../../shared/numbers.js';
 import { isWithheld, pendingText } from '../../shared/result_status.js';
 import { isCards } from '../../shared/stacks.js';
@@ -15,6 +16,7 @@ import { baseText } from '../facts.js';
 import { tell } from '../pictures/told.js';
 import { PagedExplanation } from './explanation.jsx';
 import { Ideas } from './ideas.jsx';
+import { NumberResult } from './number_result.jsx';
 import { HiddenTables, ShownTables } from './result_tables.jsx';
 
 const EXPLAINED = /** @type {const} */ (['how', 'decided', 'tie', 'margin', 'robust', 'equal']);
@@ -28,9 +30,10 @@ export function ResultsView({ scene, state, since }) {
     told = tell({ item, tally, final: status === 'closed' }, i18n, ranked),
     before = scene.before && tell({ item, tally: scene.before, final: true }, i18n),
     face = faceOf(state.stage, scene),
+    has_histogram = isNumberQuestion(item) && face === 'picture' && tally.result.decision?.is !== 'withheld',
     pending = isWithheld(tally) ? i18n.t('stays_hidden') : pendingText(i18n, state, item, tally);
   const heading = (
-    <Heading scene={scene} state={state}>
+    <Heading scene={scene} state={state} brief={has_histogram}>
       {pending && <p class="pending">{pending}</p>}
     </Heading>
   );
@@ -56,7 +59,8 @@ export function ResultsView({ scene, state, since }) {
       {has_cards && face === 'picture' && (
         <Ideas item={item} result={tally.result} round={tally.round} is_open={!told.final} />
       )}
-      {!has_cards && (face === 'picture' || face === 'working') && (
+      {has_histogram && <NumberResult item={item} tally={tally} before={scene.before} final={told.final} />}
+      {!has_cards && !isNumberQuestion(item) && (face === 'picture' || face === 'working') && (
         <ResultChart told={told} before={before} breakdown={face === 'working'} numbered={!!tally.channels?.hands} />
       )}
       {face === 'explained' && <PagedExplanation explained={tally.explained} parts={EXPLAINED} />}

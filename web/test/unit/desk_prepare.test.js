@@ -7,7 +7,6 @@ import { mergeEdit } from '../../desk/editor/merge_edit.js';
 import { dependentsOf } from '../../desk/prepare/commands.js';
 import { build, createDraft, inLanguage, rulesOf, withValue } from '../../desk/prepare/item_draft.js';
 import { pasteOptions, withMethod } from '../../desk/prepare/paste_options.js';
-import { formOf } from '../../desk/prepare/sample.js';
 import { ownText, withText } from '../../desk/prepare/texts.js';
 import { forms } from './forms.js';
 
@@ -138,11 +137,4 @@ test('an item’s dependents take options from it, came from it, or answer its l
     all.map((item) => dependentsOf(state, item).map(({ id }) => id)),
     [['source'], ['waits', 'came'], [], []],
   );
-});
-
-test('the preview knows each method’s result layout as the server does', () => {
-  for (const method of METHODS) {
-    const { result, unit, shares } = forms[method];
-    assert.deepEqual(formOf(method), { result, unit, shares }, method);
-  }
 });

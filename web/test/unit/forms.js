@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 
-import { chartLayoutOf } from '../../desk/prepare/sample.js';
+import { chartLayoutOf } from '../../shared/chart_layout.js';
 
 const table = readFileSync(new URL('../../../server/record/counting/methods.inc', import.meta.url), 'utf8');
 

@@ -3,7 +3,7 @@
 
 import { officialRound } from '../../../recount/commands.js';
 import { decisionOf } from '../../../recount/decision.js';
-import { decides } from '../../../recount/method_table.js';
+import { decides } from '../../../shared/question_types.js';
 import { createReplay } from '../../../recount/replay.js';
 import { ballotsOf, countRound } from '../../../recount/round.js';
 import { empty } from '../../../shared/store.js';
