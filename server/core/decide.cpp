@@ -6,6 +6,7 @@
 #include "server/record/state/default_eligible.hpp"
 #include "server/record/state/word_languages.hpp"
 #include "server/record/counting/reason_category.hpp"
+#include "server/record/state/command_refusal.hpp"
 
 #include <sawt/agenda_json.hpp>
 #include <sawt/ballot_limits.hpp>
@@ -164,8 +165,7 @@ decision decide(const workshop& state, const actor& who, const act_request& aske
         done.sealed = it->plan.ballots == secrecy::secret && it->now().status == item_status::waiting;
     if (done.what == deed::open && it != nullptr && asks_for_reasons(it->plan) &&
         options_asked_about(state, it->plan).empty())
-        return refusal{
-            reason::bad_act, "", "reasons need a vote that has options and is no election", "no-reason-options"};
+        return refuse_command("no-reason-options", "reasons need a vote that has options and is no election");
     done.with_cards = done.what == deed::hands && state.has_cards();
     if (done.what == deed::countdown) {
         if (!done.then) done.then = "warn";

@@ -87,7 +87,8 @@ TEST_CASE("the sheet of a result has the wall's numbers in a row for each option
                 seen.insert(row.id);
                 CHECK(label_of(in, one, row.id) == one.plan.options.at(number - 1).text.in("en"));
             }
-            CHECK(seen.size() == one.plan.options.size());
+            const bool is_histogram = !table.rows.empty() && table.rows.front().id.starts_with("bin:");
+            CHECK(seen.size() == (is_histogram ? 0 : one.plan.options.size()));
             for (std::size_t column = 0; column < table.heads.size(); ++column) {
                 std::vector<sheet_cell> cells;
                 for (const sheet_row& row : table.rows) cells.push_back(row.cells[column]);

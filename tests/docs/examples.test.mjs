@@ -104,7 +104,7 @@ test("each method's sample ballot is accepted", async (t) => {
     title: method,
     method,
     params: PARAMS[method],
-    options: method === 'words' ? [] : ['A', 'B', 'C'].map((id) => ({ id, text: id })),
+    options: method === 'words' ? [] : [...(method === 'number' ? 'A' : 'ABC')].map((id) => ({ id, text: id })),
   }));
   const workshop = await createWorkshop(agendaOf(items), 'sample ballots');
   const facilitator = await Facilitator.open(workshop);

@@ -69,6 +69,8 @@ const std::vector<json>& sample_votes() {
             std::ifstream file(path, std::ios::binary);
             votes.push_back(json::parse(file).at("items").at(0));
         }
+        // It comes last and shares a draw, so that the stored inputs keep their meaning.
+        std::ranges::stable_partition(votes, [](const json& one) { return one.at("method") != "number"; });
         return votes;
     }();
     return all;
@@ -81,7 +83,8 @@ void find_numbers(json& in, std::vector<json*>& into) {
 }
 
 json some_vote(dice& chance, const std::string& id) {
-    json vote = chance.one_of(sample_votes());
+    json vote = chance.one_of(std::span(sample_votes()).first(sample_votes().size() - 1));
+    if (id == "two" && vote["method"] == "agreement") vote = sample_votes().back();
     vote["id"] = id;
     vote["secrecy"] = chance.one_of(std::array{"pseudonymous", "pseudonymous", "secret", "named"});
     vote["results"] = chance.one_of(std::array{"live", "hidden"});

@@ -19,7 +19,7 @@ const filesIn = (folder) =>
 
 test('download, upload and download give the same workshop for every method and template, with edits', async (t) => {
   const methods = filesIn('../counting/agendas/');
-  assert.equal(methods.length, 26);
+  assert.equal(methods.length, 27);
   let running;
   for (const [index, [name, file]] of [...methods, ...filesIn('../../server/agendas/')].entries()) {
     // A server limits how many different join codes one address may try.

@@ -86,7 +86,7 @@ test('a number is read as it is typed, and a wrong one stays in its field', asyn
     paper = await join(running);
   for (const number of ['many', '5001', '1,234', '1.2345', hostile]) {
     const again = await paper.send({ number });
-    assert.match(again.text, /Enter one number.*from .?-5.? to .?5,?000/, number);
+    assert.match(again.text, /Enter one number.*from .−5. to 5000/, number);
     assert.equal(again.entered.number, number);
   }
   for (const [typed, number] of Object.entries({ '١٢٫٥': '12.5', '−3': '-3', '1,200.25': '1200.25', 0: '0' })) {

@@ -322,7 +322,6 @@ export class WorkshopDay {
           ballot = { words: [at === 0 ? rude(world) : `reason ${at}`], categories: [`for:${OPTIONS[at % 3]}`] };
         return { type: 'cast', id: ids[at], item, round, ballot };
       });
-    await this.twins.glance();
     await this.#must({ do: 'close', item });
     await this.twins.glance();
     await this.#must((world) => ({ do: 'cover', item, word: `for:lab ${rude(world)}`, text: 'Sample reason' }));

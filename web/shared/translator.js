@@ -50,7 +50,7 @@ export function createTranslator(...words) {
       const value = args[name];
       if (phrase) return t(phrase, { n: value });
       return typeof value === 'number'
-        ? number(Number.isInteger(value) ? value : Math.round(value * 100) / 100)
+        ? number(Number.isInteger(value) ? value : (Math.sign(value) * Math.round(Math.abs(value) * 100)) / 100)
         : `\u2068${value ?? ''}\u2069`;
     });
     // A message from another language keeps its own direction. Between marks, unlike isolates, two such messages stay in order.

@@ -71,6 +71,12 @@ std::string reason_category_name(const voice& in, const decision& of, std::strin
     return about == of.reasons.end() ? std::string{} : side_heading(in, *about, read->is_in_favour);
 }
 
+std::string with_reason_side(const voice& in, const decision& of, std::string_view term, std::string label) {
+    const nlohmann::json& categories = at(of.result, {"categories", term});
+    if (!asks_for_reasons(of.plan) || categories.empty()) return label;
+    return in(words::pair, reason_category_name(in, of, categories.front().get<std::string>()), label);
+}
+
 std::string reasons_summary(const voice& in, const decision& of) {
     std::uint64_t in_favour = 0, against = 0;
     for (const option_reasons& about : of.reasons) {

@@ -26,4 +26,7 @@ std::string reason_category_name(const voice& in, const decision& of, std::strin
 // "Reasons for: 12 · Concerns: 5"
 std::string reasons_summary(const voice& in, const decision& of);
 
+// Puts its option and side before a reason's label. Other votes' labels stay as they are.
+std::string with_reason_side(const voice& in, const decision& of, std::string_view term, std::string label);
+
 }  // namespace sawt::exporting

@@ -12,6 +12,7 @@
 #include "server/export/xlsx/workbook_inside.hpp"
 #include "server/export/content/participation_text.hpp"
 #include "server/export/content/strategy_parts.hpp"
+#include "server/export/content/reasons_text.hpp"
 
 #include <algorithm>
 
@@ -225,7 +226,7 @@ lxw_row_t workbook::inside::write_block(
         if (const std::size_t option = number_of(one, each.id); option > 0)
             value(on, row, 0, static_cast<std::uint64_t>(option));
         if (!each.id.empty())
-            text(on, row, 1, marked(in, one, each.id, label_of(in, one, each.id)),
+            text(on, row, 1, marked(in, one, each.id, with_reason_side(in, one, each.id, label_of(in, one, each.id))),
                 one.is_void(each.id) ? struck
                     : adopted        ? strong
                                      : plain);

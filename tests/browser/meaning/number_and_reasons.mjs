@@ -76,6 +76,10 @@ async function documentFaults(server, page) {
       ...faultsIn(output, 'size', text, size),
       ...faultsIn(output, 'why', text),
     ]),
+    ...faultsIn('workbook', 'why', results.flat().join(' '), {
+      ...SUBJECTS.why,
+      says: [/Laboratory · Concerns: The fees/],
+    }),
     ...faultsIn('workbook', 'size', results.flat().join(' '), { ...size, says: [/11\.5/, /18\.5/, /or more/] }),
   ];
 }

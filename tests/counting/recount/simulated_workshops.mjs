@@ -42,7 +42,7 @@ class Simulation {
     if (method === 'plurality' && !this.oneIn(3)) options = options.slice(0, 2);
     this.options = options;
     this.vote = { id: 'vote', kind: 'vote', title: 'Sample', method, secrecy, params: own };
-    if (secrecy !== 'secret' && !is_tables && group_weights)
+    if (secrecy !== 'secret' && !is_tables && method !== 'number' && group_weights)
       Object.assign(own, { group_weights }, group_mode && { group_mode });
     if (options.length > 0) this.vote.options = options.map((id) => ({ id, text: `Option ${id}` }));
     if (!is_tables && this.oneIn(4)) Object.assign(own, { eligible: 5 + this.below(15), quorum: '1/2' });

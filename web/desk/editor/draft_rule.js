@@ -11,7 +11,7 @@ import {
 } from './catalogue.js';
 import { withIds } from './ids.js';
 import { linesIn } from '../paste/cells.js';
-import { isOpen, readAmount } from '../../shared/typed_amount.js';
+import { isOpen, namesOtherCurrency, readAmount } from '../../shared/typed_amount.js';
 import { wireCost } from '../paste/costs.js';
 import { createReviser } from './revision.js';
 
@@ -112,6 +112,9 @@ export function paramsOf(kind, values, { item, many, pick, point, reviser, cards
   for (const field of fields) {
     const value = valueOf(field, values[field.name], wrong, { item: same ? item : null, pick, point, reviser });
     if (value !== undefined && value !== '' && value !== field.plain) params[field.name] = value;
+    const money = String(values.money ?? '').trim();
+    if (['money', 'bands'].includes(field.type) && namesOtherCurrency(String(values[field.name] ?? ''), money))
+      wrong.push({ at: field.name, key: 'amount_currency', args: { money } });
   }
   if (item?.params?.eligible === 'cards' || (cards && params.quorum !== undefined)) params.eligible ??= 'cards';
   if (String(params.completion).startsWith('add1') && typeof values.budget === 'string')

@@ -53,6 +53,9 @@ function withTabs(text) {
   );
 }
 
+/** Whether a text is CSV is decided for the whole of it, so each part is converted first. @param {string[]} texts */
+export const joinTexts = (texts) => texts.map((text) => (csvDelimiter(text) ? withTabs(text) : text)).join('\n\n');
+
 /** @param {string} cell */
 const cellText = (cell) =>
   cell

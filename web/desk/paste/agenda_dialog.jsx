@@ -11,6 +11,7 @@ import { ITEMS_MAX } from '../deck/decks.js';
 import { contentOfDocument, textOfClipboard } from '../files/document_file.js';
 import { applyOrThrow } from '../state/ask.js';
 import { withWordLanguages } from '../editor/word_languages.js';
+import { joinTexts } from './agenda_blocks.js';
 import { readAgenda } from './agenda.js';
 import { AgendaPreview } from './agenda_preview.jsx';
 import { corrected, definitionOfPasted, problemOf, wantedItems } from './pasted_items.js';
@@ -73,7 +74,7 @@ function PasteAgenda({ after }) {
   /** It follows what is already there. @param {string} more */
   function append(more) {
     if (more !== '' && !refusalOf(more))
-      setText((old) => (old.trim() === '' || old === more ? more : `${old.trimEnd()}\n\n${more}`));
+      setText((old) => (old.trim() === '' || old === more ? more : joinTexts([old.trimEnd(), more])));
     setFile({ is_loading: false, problem: refusalOf(more) });
   }
 

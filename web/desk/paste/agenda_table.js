@@ -98,7 +98,8 @@ function readGrid(rows) {
   const statements = rows.slice(Math.max(0, first)).filter(isStatement);
   if (first < 0 || 2 * statements.length < rows.length - first) return null;
   // Questions with their options, and then one without any.
-  if (rows.slice(0, first).filter(([title = '']) => isQuestion(title)).length > 1) return null;
+  const asked = rows.filter((row) => isQuestion(row[0] ?? '') && !isStatement(row));
+  if (new Set(asked.map((row) => row.slice(1).join())).size > 1) return null;
   // A question among others, whose options happen to be numbers.
   if (first === 0 && rows.some((row) => !isStatement(row) && row.some(isQuestion))) return null;
   // Subheadings begin in the column of the rows' numbers.
@@ -252,7 +253,11 @@ export function isKnownTable(rows) {
         .join(),
     // In a grid to fill in, all rows have the same numbers. In a table of responses, they differ.
     is_blank = new Set(rows.map(numbersIn).filter(Boolean)).size <= 1;
-  return rows.some(isHeader) || readTimetable(rows) !== null || (is_blank && readGrid(rows) !== null);
+  // These could be a grid's heading and rows, or questions with and without options.
+  const has_two_readings = isQuestion(rows[0][0]) && rows.slice(1).some(([first]) => isQuestion(first));
+  return (
+    rows.some(isHeader) || readTimetable(rows) !== null || (is_blank && !has_two_readings && readGrid(rows) !== null)
+  );
 }
 
 /**

@@ -57,10 +57,11 @@ const TYPE_NAME =
 
 /** The column that names each question's type, as form builders write it; -1 if there is none. @param {string[][]} rows */
 const typeColumn = (rows) =>
-  rows[0].findIndex(
-    (_, at) =>
-      rows.filter((row) => row[at].length < 20 && TYPE_NAME.test(row[at])).length > Math.max(1, 0.6 * rows.length),
-  );
+  rows[0].findIndex((_, at) => {
+    const names = rows.map((row) => row[at]).filter((cell) => cell.length < 20 && TYPE_NAME.test(cell));
+    // One name alone, such as "Radio", may be an option.
+    return new Set(names).size > 1 && names.length > 0.6 * rows.length;
+  });
 
 /** What the question about a sheet starts with. @param {string[][]} rows @returns {Layout} */
 export function suggestedLayout(rows) {

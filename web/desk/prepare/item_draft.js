@@ -11,7 +11,7 @@ import { purposeIn } from '../editor/purpose.js';
 import { createReviser } from '../editor/revision.js';
 import { fittingRole } from '../editor/role.js';
 import { withWordLanguages } from '../editor/word_languages.js';
-import { isOpen, readAmount } from '../../shared/typed_amount.js';
+import { isOpen, namesOtherCurrency, readAmount } from '../../shared/typed_amount.js';
 import { wireCost } from '../paste/costs.js';
 import { markOutdated, withoutDeleted } from '../translations/outdated.js';
 import { withoutReplacedPrompts } from './swot_prompts.js';
@@ -298,12 +298,15 @@ function voteFields(draft, wrong) {
 }
 
 /** @param {Draft} draft @param {Definition} option @param {Wrong[]} wrong */
-function costOf({ costs, origin, languages }, { id, text }, wrong) {
+function costOf(draft, { id, text }, wrong) {
+  const { costs, origin, languages } = draft;
   const amount = (costs[id] ?? '').trim(),
     saved = origin.params?.costs?.[id];
   if (saved !== undefined && String(saved) === amount) return saved;
   const cost = readAmount(amount),
     key = amount === '' ? 'wrong_cost' : isOpen(amount) ? 'wrong_open_amount' : 'wrong_amount';
+  const money = String(rulesOf(draft).money ?? '').trim();
   if (cost === null) wrong.push({ at: `cost-${id}`, key, args: { option: pickIn(languages)(text), amount } });
+  else if (namesOtherCurrency(amount, money)) wrong.push({ at: `cost-${id}`, key: 'amount_currency', args: { money } });
   return wireCost(cost ?? '0');
 }

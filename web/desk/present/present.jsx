@@ -15,7 +15,7 @@ import { NextBallot } from '../ideas/next_ballot.jsx';
 import { QuestionSlide } from '../questions/question_slide.jsx';
 import { labelWithPending } from '../questions/questions_panel.jsx';
 import { ReasonsOffer } from '../reasons/ask.jsx';
-import { isPassedBy } from '../reasons/request.js';
+import { isPassedBy, voteToRepeat } from '../reasons/request.js';
 import { ItemHeading } from '../results/item_heading.jsx';
 import { VoteResult } from '../results/vote_result.jsx';
 import { QUESTIONS_PANE, currentItem, isCarrying, isWritten, takesHands, viewedRound } from '../state/ui.js';
@@ -143,9 +143,11 @@ function EmptyAgenda() {
 function Notes({ item }) {
   const { t, i18n, state, code, images } = useDesk(),
     items = itemsInOrder(state),
-    next = items
-      .slice(items.indexOf(item) + 1)
-      .find((one) => !isPassedBy(state, one) && (!one.runoff_of || one.status !== 'closed')),
+    next =
+      voteToRepeat(state, item) ??
+      items
+        .slice(items.indexOf(item) + 1)
+        .find((one) => !isPassedBy(state, one) && (!one.runoff_of || one.status !== 'closed')),
     row = agendaRows(items, ({ deck }) => deck).findIndex((pages) => pages.some((page) => page === next));
   return (
     <div class="notes">

@@ -26,6 +26,9 @@ export function NumberResult({ item, tally, before, final }) {
           <UserText words={i18n.pick(item.options?.[0].text)} />
         </p>
         <p class="number-note">{note}</p>
+        {!final && (
+          <p class="number-note">{i18n.t('number_so_far', { count: Number(tally.result?.turnout.counted) })}</p>
+        )}
         {before && earlier !== '' && (
           <p class="number-note">
             {i18n.t('round', { n: before.round })}: <bdi dir="ltr">{earlier}</bdi>

@@ -44,7 +44,7 @@ function Tile({ tile: { id, theme, what, project, answers }, paging, has_begun, 
             {what}
           </p>
           <p class="tile-foot fit-exempt">
-            <span class="tile-dots" role="img" aria-label={i18n.t('answers', { n: answered })}>
+            <span class="tile-dots" role="img" aria-label={i18n.t('answers_given', { n: answered })}>
               {answers.map(({ name, is }) => (
                 <i key={name} data-is={is ? '' : undefined} />
               ))}

@@ -8,6 +8,7 @@ import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import { textOfClipboard } from '../../desk/files/document_file.js';
 import { readDocument } from '../../desk/files/read_document.js';
 import { readAgenda } from '../../desk/paste/agenda.js';
+import { joinTexts } from '../../desk/paste/agenda_blocks.js';
 import { corrected, definitionOfPasted, wantedItems } from '../../desk/paste/pasted_items.js';
 import { IN_HEADINGS, readSheets, suggestedLayout, textOfLayout } from '../../desk/paste/sheets.js';
 import { seeded } from './seeded.js';
@@ -225,7 +226,10 @@ test('questions without headings are asked about, and a column of types gives no
       ['Your age?', 'radio', 'Young', 'Old'],
       ['Which do you use?', 'checkbox', 'Bus', 'Car'],
     ];
-  assert.equal(readSheets(sheetsOf({ One: plain }), 'en').text, '');
+  const media = ['Ads?', 'News?'].map((question) => [question, 'Radio', 'TV']);
+  for (const rows of [plain, [plain[0], plain[2], plain[1]], [plain[0], plain[2]]])
+    assert.equal(readSheets(sheetsOf({ One: rows }), 'en').text, '');
+  assert.deepEqual(suggestedLayout(media).columns, [1, 2]);
   assert.deepEqual(
     [plain, typed].map((rows) => read(textOfLayout(rows, suggestedLayout(rows)))),
     [
@@ -237,6 +241,14 @@ test('questions without headings are asked about, and a column of types gives no
       ],
     ],
   );
+});
+
+test('a second file reads as it does alone', () => {
+  const texts = [
+    '1. Size?\n- Small\n- Large\n\n2. Export?\n- Yes\n- No',
+    'Day?,Monday,Friday\nFee?,Yes,No\nWhat else?',
+  ];
+  assert.deepEqual(read(joinTexts(texts)), texts.flatMap(read));
 });
 
 test('an XLSForm gives its plain questions in the language of the workshop, and lists the rest', () => {

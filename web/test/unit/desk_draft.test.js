@@ -154,6 +154,12 @@ test('another method drops the limits of the old one and keeps the quorum', () =
   assert.deepEqual(edited(item, { method: 'dots' }).what.params, { quorum: '1/2', eligible: 60, dots: 5, cap: 3 });
 });
 
+test('an amount in another currency than the vote has is refused', () => {
+  const rules = { budget: '9000 dollars', money: 'EUR' },
+    { wrong } = edited(null, { question: 'Q', method: 'pb_greedy', list: 'Lab; 700\nFair; 700', rules });
+  assert.deepEqual(wrong, [{ at: 'budget', key: 'amount_currency', args: { money: 'EUR' } }]);
+});
+
 test('an amount that is not clear is asked about, by its own words', () => {
   const wrong = (list, budget = '2,000,000') =>
     edited(null, { question: 'Q', method: 'pb_greedy', list, rules: { budget } }).wrong;

@@ -1,14 +1,12 @@
 // A number question: one field, whose content stays as it was typed, and a button that repeats what was understood.
 
-import { words as amounts } from '#words/costs';
-import { words as own } from '#words/phone/texts+phone/survey+phone/number';
 import { rewrite } from '../../../shared/caret.js';
 import { el, setAttr, setShown, setText, setWords } from '../../../shared/dom.js';
 import { asPollOfRanges, numberSentence } from '../../../shared/histogram.js';
 import { createBarFigure } from '../../results/bar_figure.js';
 import { problemOf, readNumber, ruleOf } from './typed_number.js';
 
-export const words = Object.fromEntries(Object.keys(own).map((lang) => [lang, { ...amounts[lang], ...own[lang] }]));
+export { words } from '#words/costs+phone/texts+phone/survey+phone/number';
 
 /** @typedef {import('../../kinds.js').I18n} I18n */
 /** @typedef {import('../../kinds.js').Item} Item */
