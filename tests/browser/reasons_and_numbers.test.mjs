@@ -29,6 +29,7 @@ async function room(place, t, items) {
     [desk, stage, phone] = await Promise.all(
       [Desk, Stage, Phone].map(async (page) => page.open(await place.context(t, { still: true }), running)),
     );
+  await desk.setsLanguage('en');
   atEnd(t, () => others.forEach((voter) => voter.close()));
   async function cast(item, round, ballots) {
     for (const [at, ballot] of ballots.entries())
@@ -81,8 +82,8 @@ inEachEngine('reasons and numbers', (place) => {
   test('a number question is made in the editor, and a wrong answer stays in its field', async (t) => {
     const { running, remote, desk, stage, phone, cast } = await room(place, t, []),
       id = await addsItem(desk, 'number');
-    for (const [name, text] of Object.entries({ title: 'How many?', unit: 'employees', max: '500' }))
-      await desk.page.raw.fill(`[data-editing] [name="${name}"]`, text);
+    for (const [name, text] of Object.entries({ question: 'How many?', unit: 'employees', max: '500' }))
+      await desk.page.raw.fill(`[data-field="${name}"]`, text);
     await saves(desk);
     await remote.act('open', { item: id });
     await remote.act('reveal', { item: id });

@@ -26,7 +26,7 @@ inEachEngine('the sample workshop', (place) => {
         stage = await Stage.open(context, running);
       await stage.seesLanguage(lang);
 
-      const presses = await leadSample(desk, stage, running, async ({ act }) => {
+      const presses = await leadSample(desk, stage, async ({ act }) => {
         if (act !== 'merging' || !merges) return;
         await desk.click('[data-act="sort-accept-all"]');
         await desk.sees('nothing is left to merge', () => !document.querySelector('[data-suggested]:checked'));

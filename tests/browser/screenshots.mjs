@@ -122,7 +122,7 @@ async function ideasToPlan(context, server, lang) {
     await sleep(ANIMATION_MS);
     shots.push((await stage.page.screenshot()).toString('base64'));
   }
-  await leadSample(desk, stage, server, async ({ act, item }) => {
+  await leadSample(desk, stage, async ({ act, item }) => {
     if (act === 'merging') await desk.click('[data-act="sort-accept-all"]');
     if (act === 'merging' || (act === 'carry' && item !== 'sample-ideas')) await photograph();
   });

@@ -15,10 +15,11 @@ const PARTS = {
     'sheet',
     'notices',
     'costs',
+    'reasons',
     ...ROOM_SECTIONS.filter((name) => name.startsWith('phone')),
   ].join('+'),
-  stage: 'methods+core+result+swot+pages+phone/scores+sheet+notices+pictures+wall+costs+plan+loose_ends+stage',
-  stock: 'core+scales+swot+costs+project_detail+covers+cards',
+  stage: 'methods+core+result+swot+pages+phone/scores+sheet+notices+pictures+wall+costs+plan+loose_ends+reasons+stage',
+  stock: 'core+scales+swot+costs+project_detail+covers+reasons+cards',
 };
 
 export const CATALOGUE_FOLDER = '/m/words/';

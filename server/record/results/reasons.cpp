@@ -14,7 +14,8 @@ namespace sawt {
 namespace {
 
 option_reasons& entry_for(std::vector<option_reasons>& all, std::string_view option) {
-    const auto found = std::ranges::find(all, option, &option_reasons::option);
+    const auto found =
+        std::find_if(all.begin(), all.end(), [&](const option_reasons& one) { return one.option == option; });
     return found != all.end() ? *found : all.emplace_back(option_reasons{std::string(option), {}});
 }
 
@@ -42,7 +43,7 @@ void combine_and_sort(std::vector<quoted_reason>& side) {
     for (const quoted_reason& one : side) counts[one.text] += one.count;
     side.clear();
     for (const auto& [text, count] : counts) side.push_back({text, count});
-    std::ranges::stable_sort(side, std::greater{}, &quoted_reason::count);
+    std::stable_sort(side.begin(), side.end(), [](const auto& a, const auto& b) { return a.count > b.count; });
 }
 
 // A reason may have been moved to an option that was not asked about.
@@ -51,8 +52,8 @@ std::vector<option_reasons> named_and_sorted(std::vector<option_reasons> all, co
         combine_and_sort(one.in_favour);
         combine_and_sort(one.against);
         if (vote == nullptr) continue;
-        const auto found = std::ranges::find(vote->plan.options, one.option, &option::id);
-        if (found != vote->plan.options.end()) one.text = found->text;
+        for (const option& listed : vote->plan.options)
+            if (listed.id == one.option) one.text = listed.text;
     }
     return all;
 }
@@ -78,7 +79,8 @@ std::vector<option_reasons> options_asked_about(const workshop& state, const ite
         role_of(state, *vote) == item_role::election)
         return all;
     for (const option& one : vote->plan.options)
-        if (asked->options.empty() || std::ranges::count(asked->options, one.id) > 0) all.push_back({one.id, one.text});
+        if (asked->options.empty() || std::count(asked->options.begin(), asked->options.end(), one.id) > 0)
+            all.push_back({one.id, one.text});
     return all;
 }
 

@@ -21,7 +21,7 @@ const SUBJECTS = {
     never: /4,?321|Adopted/,
   },
   why: {
-    says: [/For\b[^]*Buyers ask for a test report[^]*Concerns[^]*The fees may be too high/, /not votes/],
+    says: [/\bFor\b[^]*Concern/, /Buyers ask for a test report[^]*The fees may be too high/, /not votes/],
     never: /insult|for:lab|against:lab/,
   },
 };
@@ -73,7 +73,8 @@ async function documentFaults(server, page) {
   const size = { ...SUBJECTS.size, never: /4,?321/ }; // another vote in the document has adopted something
   return [
     ...Object.entries(texts).flatMap(([output, text]) => [
-      ...faultsIn(output, 'size', text, size),
+      // The strategy lists a poll without its chart.
+      ...faultsIn(output, 'size', text, output === 'Word' ? { ...size, says: size.says.slice(0, 2) } : size),
       ...faultsIn(output, 'why', text),
     ]),
     ...faultsIn('workbook', 'why', results.flat().join(' '), {

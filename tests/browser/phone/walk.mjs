@@ -60,7 +60,10 @@ export async function walkThrough(context, name, look) {
     await desk.act('close', { item: name });
     await phone.sees('the vote has closed', () => !document.querySelector('[data-view="vote"]'));
     if (isSecret(name) || is_group_work) await desk.act('reveal', { item: name });
-    await phone.sees('the result is drawn', () => !!document.querySelector('[data-view="results"] .figure li'));
+    await phone.sees(
+      'the result is drawn',
+      () => !!document.querySelector('[data-view="results"] .figure :is(li, .reason)'),
+    );
     await look(phone, 'results');
     await phone.page.close();
   } finally {

@@ -1,7 +1,5 @@
 // Leads the sample workshop with nothing but the Space key.
 
-import { until } from '../../support/until.mjs';
-
 /** What a press can change. */
 function progress() {
   const main = document.querySelector('[data-pane="now"] .button-act'),
@@ -16,21 +14,25 @@ function progress() {
 
 const WRITERS = { 'sample-groups': 5 };
 
-async function everyoneHasVoted(running, id) {
-  const { ballots } = JSON.parse(await running.read(`round?item=${id}&round=1`));
-  return ballots >= (WRITERS[id] ?? 40);
-}
+/** Until the console has the last ballot, it asks before closing. */
+const seesEveryBallot = (desk, id) =>
+  desk.sees(
+    `everyone has voted in ${id}`,
+    (item, count) =>
+      document.querySelector(`[data-item="${item}"] .agenda-facts`).textContent.match(/\d+/g)?.includes(String(count)),
+    id,
+    WRITERS[id] ?? 40,
+  );
 
 /**
  * Returns the number of presses until the projector shows the plan.
  * @param {(step: {act: string, item: string}) => Promise<unknown>} [beforePress]
  */
-export async function leadSample(desk, stage, running, beforePress = async () => {}) {
+export async function leadSample(desk, stage, beforePress = async () => {}) {
   const now = async () => JSON.parse(await desk.page.eval(progress));
   for (let presses = 1; presses < 60; presses += 1) {
     const step = await now();
-    if (step.act === 'close')
-      await until(`everyone has voted in ${step.item}`, () => everyoneHasVoted(running, step.item));
+    if (step.act === 'close') await seesEveryBallot(desk, step.item);
     await beforePress(step);
     await desk.keyUntil({ key: ' ', code: 'Space', stays: true }, async () => {
       const next = await now();

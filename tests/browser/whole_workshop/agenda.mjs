@@ -84,8 +84,8 @@ export async function agendaOf(scenario, random, draw) {
   if (groups === 'none') delete agenda.groups;
 
   if (survey) agenda.items = agenda.items.filter(({ carries, role }) => !carries && role !== 'reasons');
-  if (scenario.reasons === 'heard') hearReasons(agenda.items);
-  if (scenario.number !== 'none') agenda.items.splice(1, 0, numberQuestion(scenario.number === 'decimal'));
+  hearReasons(agenda.items);
+  agenda.items.splice(1, 0, numberQuestion(random.pick('decimals', [true, false])));
   const votes = agenda.items.filter(({ kind }) => kind === 'vote');
   for (const vote of votes) applyToVote(vote, scenario);
   for (const vote of votes.filter(({ method }) => ['plurality', 'dots'].includes(method))) {

@@ -61,5 +61,9 @@ export function answerOf({ index, group, is_paired, local }, item, seed, tie) {
   if (item.runoff_of) return runoffBallot(item, index);
   const id = item.id.replace(/^vote-\w{8}$/, 'quick'); // a quick question's random id must not change the ballots
   const texts = (item.as === 'cards' ? IDEAS : WORDS).map((text) => localText(text, local));
+  if (item.params?.reasons) {
+    const category = `${index % 3 ? 'for' : 'against'}:${item.reasons[(index + 1) % item.reasons.length].id}`;
+    return { words: [texts[(index + 1) % texts.length]], categories: [category] };
+  }
   return ballotOf(`${seed}/${index}`, group, { ...item, id }, texts);
 }

@@ -24,8 +24,6 @@ export const SETTINGS = {
   secrecy: ['pseudonymous', 'secret', 'named'],
   questions: ['moderated', 'open', 'off'],
   languages: [['ar', 'en'], ['ar'], ['fr', 'ar', 'en', 'es']],
-  reasons: ['heard', 'skipped'],
-  number: ['whole', 'decimal', 'none'],
   participants: [12, 60, 1],
   digits: ['latn', 'arab'],
   // Nothing connects to these: they are only shown.

@@ -77,7 +77,6 @@ export async function voteOnPhone(workshop, item) {
   );
   if (ballot.words) ballot.words.length = 1;
   if (ballot.ranking) ballot.ranking = ballot.ranking.flat();
-  if (item.reasons) ballot.categories.length = 1;
   if (ballot.categories && !item.reasons)
     await phone.page.raw.fill('main [data-category] :is(input, textarea)', ballot.words[0]);
   else await phone.marks(ballot);

@@ -88,7 +88,7 @@ function PasteAgenda({ after }) {
           'sheets' in found ? readSheets(found.sheets, desk.editor.languages().all[0]) : { ...found, unclear: [] };
       // A file replaces what was left from a cancelled import.
       setText((old) => (old === left_over ? '' : old));
-      setUnclear(content.unclear);
+      setUnclear((waiting) => [...waiting, ...content.unclear]);
       append(content.text);
       if (content.text === '' && content.unclear.length === 0) throw new Error(t('unreadable_empty'));
     } catch (error) {

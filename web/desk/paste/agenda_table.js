@@ -6,7 +6,7 @@ import { BOX, TIME, isOptionLabel, isQuestion, isQuestionLabel, markOf, mentions
 import { XLSFORM_KINDS } from './xlsform.js';
 
 /** @typedef {import('./agenda.js').Section} Section */
-/** @typedef {{sections: Section[], skipped: string[]}} Read */
+/** @typedef {{sections: Section[], skipped: string[], drops_rows?: boolean}} Read */
 
 /** In a table of typed questions: the wording and the options tell the type. */
 export const UNTYPED = 'any';
@@ -131,8 +131,9 @@ function readGrid(rows) {
       sections.push({ ...sectionOf('', [], { scale }), head: cellLine(oneLine(text)) });
     else skipped.push(rowText(row));
   }
+  const drops_rows = skipped.length > headers.length;
   skipped.push(...sections.filter(({ lines }) => lines.length === 0).map(({ head }) => head.text));
-  return { sections: sections.filter(({ lines }) => lines.length > 0), skipped };
+  return { sections: sections.filter(({ lines }) => lines.length > 0), skipped, drops_rows };
 }
 
 /** The one in which most rows have a question mark, or else the first with words. @param {string[][]} rows */
@@ -255,9 +256,9 @@ export function isKnownTable(rows) {
     is_blank = new Set(rows.map(numbersIn).filter(Boolean)).size <= 1;
   // These could be a grid's heading and rows, or questions with and without options.
   const has_two_readings = isQuestion(rows[0][0]) && rows.slice(1).some(([first]) => isQuestion(first));
-  return (
-    rows.some(isHeader) || readTimetable(rows) !== null || (is_blank && !has_two_readings && readGrid(rows) !== null)
-  );
+  if (rows.some(isHeader) || readTimetable(rows) !== null) return true;
+  const grid = is_blank && !has_two_readings ? readGrid(rows) : null;
+  return grid !== null && !grid.drops_rows;
 }
 
 /**

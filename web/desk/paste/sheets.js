@@ -29,6 +29,14 @@ function visiblePart({ name, rows, marks }) {
   return { name, rows: shown.map((row) => used.map((at) => row[at] ?? '')) };
 }
 
+/** A CSV file whose rows differ in length looks like one column. Prose has a space after its commas. @param {PlainSheet} sheet @returns {PlainSheet} */
+function withCommasSplit(sheet) {
+  if (sheet.rows[0]?.length !== 1) return sheet;
+  const rows = sheet.rows.map(([line]) => line.split(/,(?!\s|\d{3}\b)/u)),
+    is_table = 3 * rows.filter(({ length }) => length > 2).length >= rows.length;
+  return is_table ? visiblePart({ name: sheet.name, rows }) : sheet;
+}
+
 /**
  * @param {import('../roster/table_file.js').Sheet[]} all @param {string} lang the workshop's
  * @returns {{text: string, unclear: PlainSheet[]}}
@@ -36,7 +44,10 @@ function visiblePart({ name, rows, marks }) {
 export function readSheets(all, lang) {
   const form = xlsformTable(all, lang);
   if (form) return { text: outlineText(linesOf(form)), unclear: [] };
-  const sheets = all.filter(({ hidden }) => !hidden).map(visiblePart),
+  const sheets = all
+      .filter(({ hidden }) => !hidden)
+      .map(visiblePart)
+      .map(withCommasSplit),
     filled = (/** @type {PlainSheet} */ { name, rows }) => ({ name, rows: rows.filter((row) => row.some(Boolean)) }),
     // A single column is read like any text, unless it only accompanies other sheets.
     has_only_lists = sheets.every(({ rows }) => (rows[0]?.length ?? 0) <= 1),

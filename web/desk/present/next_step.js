@@ -121,6 +121,9 @@ function createDay(state, passed) {
     }
     const runoff = dueRunoff(state, item);
     if (runoff) return show(runoff);
+    // Carrying would lead past it.
+    const request = following(item);
+    if (request?.params?.reasons?.vote === item.id && request.status === 'waiting') return show(request);
     const dependants = dependantsOf(state, item),
       outdated = dependants.find((other) => changesOf(state, other) && !passed.includes(updateKey(state, other)));
     if (outdated) return { do: 'update', item: outdated.id };

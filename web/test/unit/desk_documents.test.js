@@ -243,6 +243,15 @@ test('questions without headings are asked about, and a column of types gives no
   );
 });
 
+test('a CSV file without question marks or headings is asked about', async () => {
+  const lines = 'Best time,Morning,Evening\nComments\nBring a guest,Yes,No';
+  for (const text of [lines, `Your name\n${lines}`]) {
+    const { sheets } = await readDocument(new File([text], 'a.csv')),
+      [{ rows }] = readSheets(sheets, 'en').unclear;
+    assert.deepEqual(rows.at(-1), ['Bring a guest', 'Yes', 'No']);
+  }
+});
+
 test('a second file reads as it does alone', () => {
   const texts = [
     '1. Size?\n- Small\n- Large\n\n2. Export?\n- Yes\n- No',

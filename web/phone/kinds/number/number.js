@@ -6,7 +6,7 @@ import { asPollOfRanges, numberSentence } from '../../../shared/histogram.js';
 import { createBarFigure } from '../../results/bar_figure.js';
 import { problemOf, readNumber, ruleOf } from './typed_number.js';
 
-export { words } from '#words/costs+phone/texts+phone/survey+phone/number';
+export { words } from '#words/phone/scores+result+sheet+costs+phone/results+phone/texts+phone/survey+phone/number';
 
 /** @typedef {import('../../kinds.js').I18n} I18n */
 /** @typedef {import('../../kinds.js').Item} Item */
