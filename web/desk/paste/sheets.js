@@ -87,8 +87,13 @@ export function suggestedLayout(rows) {
   const questionsIn = (/** @type {number} */ at) => rows.filter((row) => isQuestion(row[at])).length,
     named = rows[top].findIndex(isQuestionLabel),
     question = named >= 0 ? named : [...columns].sort((a, b) => questionsIn(b) - questionsIn(a))[0];
+  // A heading taken for a question shows in the preview, but a question taken for a heading is lost.
+  const is_plain_list =
+    question === 0 &&
+    !rows[top].some(isQuestionLabel) &&
+    rows.slice(top + 1).some((row) => row[0] && !row.slice(1).some(Boolean));
   return {
-    header: rows.slice(0, top + 1).some((row) => isQuestion(row[question])) ? -1 : top,
+    header: is_plain_list || rows.slice(0, top + 1).some((row) => isQuestion(row[question])) ? -1 : top,
     question,
     columns: columns.filter((at) => at > question && at !== typeColumn(rows)),
   };

@@ -249,6 +249,7 @@ test('a CSV file without question marks or headings is asked about', async () =>
     const { sheets } = await readDocument(new File([text], 'a.csv')),
       [{ rows }] = readSheets(sheets, 'en').unclear;
     assert.deepEqual(rows.at(-1), ['Bring a guest', 'Yes', 'No']);
+    assert.equal(read(textOfLayout(rows, suggestedLayout(rows))).length, rows.length);
   }
 });
 
