@@ -69,7 +69,10 @@ enum class item_role : std::uint8_t {
     priorities,  // its winners are the strategy's objectives
     projects,    // selects the plan's projects
     funding,     // a budget that has the last word on the plan's projects
-    reasons      // for and against the options of another vote
+    reasons,     // for and against the options of another vote
+    vision,      // its winner is the strategy's vision
+    profile,     // who took part, such as by age; documents print only totals
+    evaluation   // what participants thought of the day
 };
 
 // What the log ties a ballot to. `secret`: a pseudonym for this item, with no group and no finer time than the vote's

@@ -109,7 +109,8 @@ enum class deed : std::uint8_t {
     chart,
     reset,
     update,
-    role
+    role,
+    plan
 };
 
 std::string_view to_text(deed what);
@@ -170,7 +171,7 @@ struct act {
     std::optional<std::uint32_t> count;    // hands, cards
     bool sealed = false;                   // open: the ballots of this round come sealed
     std::uint32_t version = 0;             // format
-    entry_number base = 0;                 // project: the entry of its last edit, or 0
+    entry_number base = 0;                 // project: the entry of its last edit, or 0; plan: the last one seen
     std::string set, was;                  // project: the new answers, and the table's own as last seen; canonical JSON
     std::optional<std::string> category;   // categorise
     std::optional<std::string> mode;       // questions

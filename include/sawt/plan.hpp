@@ -6,6 +6,7 @@
 #include <sawt/notice.hpp>
 #include <sawt/numbers.hpp>
 #include <sawt/workshop.hpp>
+#include <sawt/plan_content.hpp>
 
 #include <nlohmann/json_fwd.hpp>
 
@@ -69,6 +70,9 @@ struct plan_project {
     // Whether it is in the plan and its total: it was chosen, or it belongs to an objective and none was chosen.
     bool is_planned = false;
 
+    std::vector<spending_record> spending{};
+    plan_details details{};
+
     project_status status() const { return timeline.empty() ? project_status::not_started : timeline.back().status; }
 };
 
@@ -106,6 +110,8 @@ struct plan_objective {
     std::uint64_t ballots = 0;
     bool counts_points = false, is_weighted = false;
     decimal percent{};  // `share`, rounded so that it neither ties with another option nor crosses a majority
+
+    plan_details details{};
 };
 
 // The notices beside the result of a vote that the plan rests on.
@@ -133,6 +139,14 @@ struct plan_loose_end {
     };
     kind is = kind::tied;
     local_text text;
+};
+
+// The one option that a vote with the role `vision` adopted.
+struct plan_vision {
+    std::string item;
+    local_text text;
+    std::uint64_t people = 0;  // 0 where ballots do not say it
+    std::uint64_t ballots = 0;
 };
 
 struct strategy_plan {
@@ -166,6 +180,9 @@ struct strategy_plan {
 
     std::vector<std::string> priority_votes{};  // the ids of all votes that set priorities
     std::vector<plan_notices> notices{};        // for the room
+
+    std::optional<plan_vision> vision{};
+    strategy_details added{};
 };
 
 // Whether the line is a question. swot_line::is_prompt says whether it is a prompt.
@@ -176,7 +193,26 @@ bool is_budget(const item& vote);
 
 strategy_plan plan_of(const workshop& of);
 
-// The plan as it was adopted: without the status and news that were recorded for its projects afterwards.
+// What the organisers' fields about it begin with.
+std::string content_target(const plan_objective& of);
+std::string content_target(const plan_project& of);
+
+// Attaches the fields to the objectives and planned projects. plan_of has done this.
+strategy_plan with_content(strategy_plan plan, const plan_fields& fields);
+
+// Requested money counts as still needed. One project's surplus does not reduce what another needs.
+struct funding_status {
+    rational committed{}, requested{}, surplus{};
+    cost_band needed{};  // without an upper bound if a cost has none, or is unknown
+};
+
+funding_status funding_of(const plan_project& project);
+funding_status funding_of(const strategy_plan& plan);  // of the planned projects together
+
+// Without readings after this month, and without the status, news and spending that were recorded from `end` on.
+strategy_plan as_of(strategy_plan plan, std::string_view month, utc_seconds end);
+
+// The plan as it was adopted: without the readings, status and news that were recorded for its projects afterwards.
 strategy_plan without_progress(strategy_plan plan);
 
 // Calls `visit` with each objective, and then with each priority that was not adopted.

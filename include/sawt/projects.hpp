@@ -39,6 +39,11 @@ struct project_update {
     local_text news{};  // may be empty. The words as first written have the language "", and come first
 };
 
+struct spending_record {
+    utc_seconds at = 0;
+    std::optional<std::uint64_t> spent;
+};
+
 // The combined effect of all `project` commands on one project.
 struct project_edit {
     entry_number entry = 0;  // of the newest command
@@ -53,6 +58,7 @@ struct project_edit {
 
     // The deadline before it was first moved together with a status. One that is set without a status is a correction.
     std::optional<std::string> adopted_by{};
+    std::vector<spending_record> spending{};  // every change of `spent`, oldest first
 };
 
 // By project id: "3-1" is the first project of table 3.

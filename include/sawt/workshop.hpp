@@ -17,6 +17,7 @@
 #include <sawt/questions.hpp>
 #include <sawt/refusal.hpp>
 #include <sawt/text_stacks.hpp>
+#include <sawt/plan_content.hpp>
 
 #include <map>
 #include <memory>
@@ -325,6 +326,8 @@ public:
 
     const question_board& questions() const { return questions_; }
 
+    const plan_fields& plan_content() const { return plan_content_; }
+
     // Whether only holders of voting cards may vote.
     bool has_cards() const { return plan_.rules.cards; }
     const card_registry& cards() const { return cards_; }
@@ -454,6 +457,7 @@ private:
     std::map<std::string, std::uint64_t, std::less<>> tablet_voters_;
     group_order order_;
     question_board questions_;
+    plan_fields plan_content_;
     card_registry cards_;
     std::uint64_t lost_cards_ = 0;
     bool locked_ = false;

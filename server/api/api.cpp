@@ -99,6 +99,8 @@ std::vector<route> api::route_table() {
         {post, workshop + "details", manager, &api::change_details, {.when_stopped = true}},
         {get, workshop + "projects", reader, &api::list_projects},
         {post, workshop + "projects", editor, &api::update_project},
+        {get, workshop + "strategy", reader, &api::get_strategy},
+        {post, workshop + "strategy", editor, &api::update_strategy},
         {get, workshop + "revealed", reader, &api::revealed_results},
         {get, workshop + "watch-links", editor, &api::list_watch_links},
         {post, workshop + "watch-links", editor, &api::add_watch_link},

@@ -39,15 +39,19 @@ void api::download(const net::request& asked, room_host* host, const answer& don
     const auto delimiter = exporting::csv_delimiter_named(delimiter_name.value_or(""));
     if (delimiter_name && !delimiter)
         return done(error(400, "bad-message", asked, "delimiter must be comma, semicolon or tab"));
+    const std::string day =
+        kind.format == download_format::progress ? net::query_value(asked.query, "date").value_or("") : "";
+    if (!day.empty() && !is_report_day(day))
+        return done(error(400, "bad-message", asked, "date must be like 2028-03-15"));
     std::function<void(int)> progress;
     if (const auto id = net::query_value(asked.query, "progress")) {
         if (!is_id(*id)) return done(error(400, "bad-message", asked, "progress must be an id"));
         progress = [shown = exports_.add(host->code() + *id)](int percent) { *shown = percent; };
     }
     auto make = [this, asked, code = host->code(), signer = host->signer(), kind, as = *as, as_adopted, has_annex,
-                    delimiter, progress, done, language = download_language(asked, kind.format, *host)] {
-        auto made = make_download(
-            rooms_.log(), code, kind.format, {language, &signer, {}, as, delimiter, progress, as_adopted, has_annex});
+                    delimiter, day, progress, done, language = download_language(asked, kind.format, *host)] {
+        auto made = make_download(rooms_.log(), code, kind.format,
+            {language, &signer, {}, as, delimiter, progress, as_adopted, has_annex, day});
         if (!made) {
             spdlog::error("download of {}: {}", code, made.error().message());
             return done(error(500, "server-error", asked));

@@ -1,4 +1,4 @@
-// The routes of the projects page, and a viewer's results.
+// The routes of the projects page and the Plan mode, and a viewer's results.
 #include "server/api/api.hpp"
 
 #include <sawt/canonical.hpp>
@@ -53,6 +53,18 @@ std::string projects_body(const std::vector<project_collection::entry>& entries,
     return body + "]}";
 }
 
+core::message command_in(const net::request& asked, const char* name) {
+    auto body = parse_json(asked.body);
+    if (!body || !body->is_object()) {
+        core::bad_message wrong;
+        wrong.problem = "the body must be an object";
+        return wrong;
+    }
+    body->update({{"type", "act"}, {"do", name}});
+    body->emplace("id", core::to_text(random_16()));
+    return core::read_message(body->dump());
+}
+
 }  // namespace
 
 // Of one workshop if the path names it. Otherwise of all that the caller may see, without rehearsals.
@@ -85,11 +97,21 @@ void api::list_projects(const net::request& asked, room_host* host, const answer
 
 // The same as the `project` command on a socket.
 void api::update_project(const net::request& asked, room_host* host, const answer& done) {
-    auto body = parse_json(asked.body);
-    if (!body || !body->is_object()) return done(error(400, "bad-message", asked, "the body must be an object"));
-    body->update({{"type", "act"}, {"do", "project"}});
-    body->emplace("id", core::to_text(random_16()));
-    core::message says = core::read_message(body->dump());
+    core::message says = command_in(asked, "project");
+    if (const auto* wrong = std::get_if<core::bad_message>(&says))
+        return done(error(400, "bad-message", asked, wrong->problem));
+    answer_command(asked, *host, std::get<core::act_request>(std::move(says)).what, done);
+}
+
+void api::get_strategy(const net::request& asked, room_host* host, const answer& done) {
+    const auto caller = caller_of(asked);
+    const bool is_viewer = !caller || caller->role == workspaces::access_role::viewer;
+    host->query([done, is_viewer](room_queries& room) { done(json_response(room.plan_outline(is_viewer))); });
+}
+
+// The same as the `plan` command on a socket.
+void api::update_strategy(const net::request& asked, room_host* host, const answer& done) {
+    core::message says = command_in(asked, "plan");
     if (const auto* wrong = std::get_if<core::bad_message>(&says))
         return done(error(400, "bad-message", asked, wrong->problem));
     answer_command(asked, *host, std::get<core::act_request>(std::move(says)).what, done);

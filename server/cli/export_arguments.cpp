@@ -14,9 +14,10 @@ void add_export_command(CLI::App& app, int& status) {
     exporting->add_option("CODE", exported.code, "The workshop's six-digit code")->required();
     exporting
         ->add_option("--format", exported.format,
-            "workshop (everything, for another server), template (agenda and images), jsonl, csv, xlsx, report (HTML), minutes, strategy or plan (Word; plan is the strategy with all decisions, or else the minutes), slides (PowerPoint), hand-over (all results in a ZIP file), agenda or comparison (results and plan as JSON); for the ballots of one vote: blt, preflib, pabulib or abif (default: by the extension of -o, else jsonl)")
-        ->check(CLI::IsMember({"workshop", "template", "jsonl", "csv", "xlsx", "report", "plan", "minutes", "strategy",
-            "slides", "hand-over", "agenda", "comparison", "blt", "preflib", "pabulib", "abif"}));
+            "workshop (everything, for another server), template (agenda and images), jsonl, csv, xlsx, report (HTML), minutes, strategy or plan (Word; plan is the strategy with all decisions, or else the minutes), progress (Word: the progress report), preview (the strategy as HTML), slides (PowerPoint), hand-over (all results in a ZIP file), agenda or comparison (results and plan as JSON); for the ballots of one vote: blt, preflib, pabulib or abif (default: by the extension of -o, else jsonl)")
+        ->check(CLI::IsMember(
+            {"workshop", "template", "jsonl", "csv", "xlsx", "report", "plan", "minutes", "strategy", "progress",
+                "preview", "slides", "hand-over", "agenda", "comparison", "blt", "preflib", "pabulib", "abif"}));
     exporting->add_option("--item", exported.item, "For blt, preflib, pabulib and abif: the id of the vote");
     exporting->add_option("--round", exported.round, "The round of that vote (default: the official one)")
         ->check(CLI::Range(1U, 1'000'000U));

@@ -186,7 +186,18 @@ strategy_plan visible_workshop::plan() const {
         return sees_results(who_, it, round) && !is_held_back;
     });
     if (!is_staff(who_)) remove_private_details(plan);
-    return plan;
+    const plan_fields& fields = state_->plan_content();
+    if (!is_staff(who_) && !strategy_details_of(fields).is_published) return plan;
+    return with_content(std::move(plan), fields);
+}
+
+const plan_fields& visible_workshop::plan_content() const {
+    static const plan_fields none;
+    return is_staff(who_) || who_ == audience::watcher ? state_->plan_content() : none;
+}
+
+std::vector<option_reasons> visible_workshop::reasons_about(std::string_view vote) const {
+    return sawt::reasons_about(*state_, vote, !is_staff(who_));
 }
 
 local_text visible_workshop::with_translations(local_text text) const {

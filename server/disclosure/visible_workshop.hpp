@@ -134,7 +134,15 @@ public:
     std::optional<std::uint64_t> pending_questions() const;
 
     // The action plan, built only from results that the reader may see. Only staff get names and replaced wordings.
+    // Others get what the organisers added only once it is published.
     strategy_plan plan() const;
+
+    // What the organisers added, published or not. For staff, and for a workspace's viewers, who read as watchers; it
+    // must never go to a watch link.
+    const plan_fields& plan_content() const;
+
+    // The reasons about a vote's options that the reader may see.
+    std::vector<option_reasons> reasons_about(std::string_view vote) const;
 
     // A text of the plan, with the translations that the workshop has for its wording.
     local_text with_translations(local_text text) const;

@@ -45,6 +45,8 @@ constexpr std::array kinds{
         "application/vnd.openxmlformats-officedocument.presentationml.presentation"},
     download_kind{download_format::minutes, "minutes", "minutes.docx", "-minutes.docx", word_type},
     download_kind{download_format::strategy, "strategy", "strategy.docx", "-strategy.docx", word_type},
+    download_kind{download_format::progress, "progress", "progress.docx", "-progress.docx", word_type},
+    download_kind{download_format::preview, "preview", "strategy.html", "-strategy.html", "text/html; charset=utf-8"},
 };
 
 utc_seconds seconds_now() {
@@ -138,7 +140,7 @@ std::string plan_html(const exporting::minutes& told, std::string_view language)
 
 bool is_office_document(download_format format) {
     return format == download_format::plan || format == download_format::minutes ||
-        format == download_format::strategy || format == download_format::slides;
+        format == download_format::strategy || format == download_format::progress || format == download_format::slides;
 }
 
 exporting::content::document_kind document_kind_of(const exporting::minutes& told, download_format format) {
@@ -147,16 +149,27 @@ exporting::content::document_kind document_kind_of(const exporting::minutes& tol
     return format == download_format::minutes ? document_kind::minutes : document_kind::strategy;
 }
 
-// The minutes or the strategy as a Word file, or the results as a PowerPoint file.
+exporting::voice document_voice(const exporting::minutes& told, std::string_view language) {
+    return {exporting::report_language(told.plan, language), told.plan.languages, told.plan.rules.digits == "arab",
+        &platform::local_offset, &told.plan.translations};
+}
+
+std::string preview_html(const exporting::minutes& told, std::string_view language) {
+    const exporting::voice in = document_voice(told, language);
+    return document_preview(in, strategy_of(in, told, exporting::content::document_kind::strategy), font_faces()).html;
+}
+
+// The minutes, the strategy or its progress as a Word file, or the results as a PowerPoint file.
 boost::system::result<platform::file> make_document(
-    const exporting::minutes& told, download_format format, std::string_view language) {
-    const exporting::voice in(exporting::report_language(told.plan, language), told.plan.languages,
-        told.plan.rules.digits == "arab", &platform::local_offset, &told.plan.translations);
+    const exporting::minutes& told, download_format format, std::string_view language, std::string_view day = {}) {
+    const exporting::voice in = document_voice(told, language);
     auto archive = zip_archive::make(told.until);
     if (!archive) return archive.error();
     const exporting::ooxml::package package = format == download_format::slides
         ? exporting::results_presentation(in, told)
-        : exporting::word_document(in, exporting::strategy_of(in, told, document_kind_of(told, format)));
+        : exporting::word_document(in,
+              format == download_format::progress ? exporting::progress_report(in, told, day)
+                                                  : exporting::strategy_of(in, told, document_kind_of(told, format)));
     for (const auto& [name, content] : package.parts) archive->add(name, content);
     for (const auto& [name, parts] : package.workbooks) {
         auto workbook = zip_archive::make(told.until);
@@ -241,11 +254,12 @@ boost::system::result<platform::file> make_illustrated(
     if (format == download_format::slides || format == download_format::hand_over)
         if (const auto failed = add_slide_images(entries.from, *told)) return failed;
     if (on.as_adopted) exporting::omit_progress(told->strategy);
-    if (is_office_document(format)) return make_document(*told, format, on.language);
+    if (is_office_document(format)) return make_document(*told, format, on.language, on.day);
     if (format == download_format::hand_over) return make_hand_over(entries, *told, on.signer);
     auto file = platform::file::scratch();
     if (!file) return file.error();
-    file->write(report_html(*told, on.language, on.has_annex));
+    file->write(format == download_format::preview ? preview_html(*told, on.language)
+                                                   : report_html(*told, on.language, on.has_annex));
     if (const auto failed = file->finish()) return failed;
     return file;
 }
@@ -254,7 +268,8 @@ boost::system::result<platform::file> make_file(
     const entry_pass& entries, download_format format, const download_terms& on) {
     const exporting::chronicle& folded = entries.folded;
     if (format == download_format::xlsx) return make_workbook(entries, on.language);
-    if (format == download_format::report || is_office_document(format) || format == download_format::hand_over)
+    if (format == download_format::report || format == download_format::preview || is_office_document(format) ||
+        format == download_format::hand_over)
         return make_illustrated(entries, format, on);
     auto file = platform::file::scratch();
     if (!file) return file.error();
@@ -285,6 +300,8 @@ int replay_share(download_format format) {
         case download_format::plan:
         case download_format::minutes:
         case download_format::strategy:
+        case download_format::progress:
+        case download_format::preview:
         case download_format::slides:
         case download_format::comparison:
         case download_format::agenda: break;
@@ -316,6 +333,11 @@ entry_number stored_entries(const log::event_log& from, const std::string& code)
 }  // namespace
 
 std::span<const download_kind> download_kinds() { return kinds; }
+
+bool is_report_day(std::string_view day) {
+    const std::string time = std::string(day) + "T00:00:00Z";
+    return from_iso(time) > 0 && to_iso(from_iso(time)) == time;
+}
 
 const download_kind* download_at(std::string_view path) {
     const auto found = std::ranges::find(kinds, path, &download_kind::path);

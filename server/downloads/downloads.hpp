@@ -22,6 +22,7 @@ namespace sawt::hall {
 // `hand_over` is one archive with all the others, of one and the same moment, the signed checkpoint and the page that
 // checks. `plan` is the strategy with the meeting's other decisions, or the minutes if there is no strategy.
 // `comparison` has the results that the page which compares workshops needs if it lacks the library.
+// `progress` is the progress report, and `preview` the strategy as a page.
 enum class download_format : std::uint8_t {
     jsonl,
     csv,
@@ -33,7 +34,9 @@ enum class download_format : std::uint8_t {
     comparison,
     slides,
     minutes,
-    strategy
+    strategy,
+    progress,
+    preview
 };
 
 struct download_kind {
@@ -50,6 +53,8 @@ std::span<const download_kind> download_kinds();
 const download_kind* download_at(std::string_view path);
 const download_kind* download_named(std::string_view name);
 
+bool is_report_day(std::string_view day);
+
 struct download_terms {
     std::string language;  // of the report and of the sheets, as far as the workshop has it; the hand-over has each of
                            // its languages. A table (csv) has cells parted as spreadsheets in it do, by commas where
@@ -63,6 +68,7 @@ struct download_terms {
     std::function<void(int percent)> progress{};  // called with rising values, and with 100 once the file is complete
     bool as_adopted = false;                      // of the report and the Word file: without later status and news
     bool has_annex = true;                        // of the report: the material for auditors
+    std::string day{};                            // of the progress report, as "2028-03-15"; "" for today
 };
 
 // Blocks.

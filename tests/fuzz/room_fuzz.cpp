@@ -268,6 +268,8 @@ private:
         }
         if (name == "chart" && item == "two")  // it shares the draw, so that the stored inputs keep their meaning
             asked.update({{"do", "role"}, {"role", questions.size() % 2 == 0 ? "priorities" : "election"}});
+        if (name == "revoke" && item == "two")
+            asked.update({{"do", "plan"}, {"base", questions.size()}, {"set", {{"strategy:vision", item + new_id()}}}});
         if (name == "chart")
             asked.update({{"item", item}, {"chart", extras_.one_of(std::array{"bars", "donut", "x"})}});
         if (name == "reset" && !extras_.one_in(3)) return;  // it renames the votes that later steps are about

@@ -3,7 +3,7 @@
 //
 // Hooks that tests and other programs may rely on:
 //   [data-view]   on <body>: connecting, cockpit, ended, lobby, projects, stopped
-//   [data-mode]   on <body>: prepare, present, results. The address chooses it with ?mode=
+//   [data-mode]   on <body>: prepare, present, results, plan. The address chooses it with ?mode=
 //   [data-editing] the item that Prepare shows; [data-save] whether it is saved
 //   [data-entry]  on <body>: the log's entry that this page has come to
 //   [data-item]   ID of the item of an agenda entry; [data-item-now] on .now: the item in the middle
@@ -43,7 +43,7 @@
 //   [data-idea]   a text in the hand of who sorts ideas; [data-term] a row beside it, with data-is (free, held, elsewhere), data-chosen
 //   [data-option], [data-group], [data-fact] (connected, behind, saving, link, latency), [data-dialog]
 
-import { words } from '#words/phone/scores+costs+plan+core+result+sheet+notices+notice_details+swot+pages+methods+wall+verbs+reasons+desk+start+samples+downloads';
+import { words } from '#words/phone/scores+costs+plan+core+result+sheet+notices+notice_details+swot+pages+methods+wall+verbs+reasons+desk+start+samples+downloads+strategy';
 import { createI18n } from '../shared/i18n.js';
 import { nearestLang } from '../shared/language_choice.js';
 import { keyOfPage } from '../shared/page_keys.js';

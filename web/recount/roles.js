@@ -13,7 +13,12 @@ function fits(item, role, approving) {
   switch (role) {
     case 'poll':
     case 'aside':
+    case 'evaluation':
       return !decides(item);
+    case 'profile':
+      return !decides(item) && item.method === 'plurality' && item.secrecy === 'secret';
+    case 'vision':
+      return decides(item) && item.method !== 'words';
     case 'swot':
       return String(item.own.categories?.map((/** @type {{id: string}} */ { id }) => id).sort()) === QUADRANTS;
     case 'motion': {

@@ -43,6 +43,7 @@ interface CommandMembers {
   reset: never;
   update: 'item' | 'what';
   role: 'item' | 'role' | 'option';
+  plan: 'base' | 'set';
 }
 
 export type CommandName = keyof CommandMembers;

@@ -8,9 +8,12 @@
 #include "server/export/content/sheet_text.hpp"
 #include "server/export/text_length.hpp"
 #include "server/export/content/reasons_text.hpp"
+#include "server/export/content/strategy_content.hpp"
 
 #include <algorithm>
 #include <iterator>
+#include <sstream>
+#include <utility>
 
 namespace sawt::exporting::content {
 
@@ -18,6 +21,7 @@ namespace {
 
 std::optional<word> strategy_heading(const decision& of) {
     if (of.role == item_role::priorities) return words::document_priorities;
+    if (of.role == item_role::vision) return words::vision;
     if (of.role == item_role::funding) return words::document_budget;
     if (of.role == item_role::projects && decides(of.plan)) return words::document_selection;
     return of.plan.options.empty() ? std::optional(words::document_room_ideas) : std::nullopt;
@@ -58,12 +62,31 @@ presenter_slide presenter_slide_of(const voice& in, const minutes& told, const i
     return made;
 }
 
+// A long text continues on further slides.
+void add_text_slides(std::string_view title, const std::string& text, std::vector<outline_slide>& to) {
+    constexpr std::size_t length_max = 700;
+    std::string shown;
+    std::istringstream lines(text);
+    for (std::string line; std::getline(lines, line);) {
+        if (!shown.empty() && width_of(shown + line) > length_max)
+            to.emplace_back(presenter_slide{std::string(title), std::exchange(shown, {}), std::nullopt});
+        shown += line + "\n";
+    }
+    if (!shown.empty()) to.emplace_back(presenter_slide{std::string(title), shown, std::nullopt});
+}
+
 void add_plan_tables(const voice& in, const strategy_plan& plan, std::vector<outline_slide>& to) {
     strategy_part projects = chosen_projects(in, plan);
     projects.title = in(words::plan_title);
     projects.table.widths = {6, 32, 20, 16, 26};
     to.emplace_back(adopted_priorities(in, plan));
     to.emplace_back(std::move(projects));
+    if (strategy_part request = funding_request_part(in, plan); !request.points.empty()) {
+        request.points.insert(request.points.begin(), request.paragraphs.begin(), request.paragraphs.end());
+        to.emplace_back(presenter_slide{request.title, joined(request.points, "\n"), std::nullopt});
+    }
+    std::ranges::move(added_tables(in, plan), std::back_inserter(to));
+    add_text_slides(in(words::governance), plan.added.governance, to);
 }
 
 }  // namespace
@@ -76,6 +99,7 @@ slide_outline slide_outline_of(const voice& in, const minutes& told) {
     const bool is_strategy = default_document(told) != document_kind::minutes;
     std::vector<outline_slide>& slides = outline.slides;
     if (is_strategy) slides.emplace_back(summary_slide{summary_points(in, plan)});
+    add_text_slides(in(words::background), plan.added.background, slides);
 
     const auto first_swot = std::ranges::find_if(told.items, [&](const item& one) {
         const decision* vote = told.of(one.id);

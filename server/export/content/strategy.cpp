@@ -8,8 +8,10 @@
 #include "server/export/content/notice_text.hpp"
 #include "server/export/content/participation_text.hpp"
 #include "server/export/content/sheet_text.hpp"
+#include "server/export/content/strategy_content.hpp"
 
 #include <algorithm>
+#include <iterator>
 
 namespace sawt::exporting {
 
@@ -129,6 +131,24 @@ void label_cards(const voice& in, strategy_plan& plan) {
 
 }  // namespace
 
+strategy_cell plain_cell(std::string_view text) { return {std::string(text), ""}; }
+
+strategy_part table_part(const voice& in, word title, std::initializer_list<word> heads, std::vector<int> widths) {
+    strategy_part part{std::string(in(title)), {}, {}, {}};
+    for (const word head : heads) part.table.heads.emplace_back(in(head));
+    part.table.widths = std::move(widths);
+    return part;
+}
+
+void append_parts(std::vector<strategy_part>& to, std::vector<strategy_part> more) {
+    std::ranges::move(more, std::back_inserter(to));
+}
+
+strategy_part subsection(strategy_part part) {
+    part.level = 2;
+    return part;
+}
+
 strategy_cell cell_or(const voice& in, std::string text, word missing) {
     const bool is_missing = text.empty();
     return {is_missing ? std::string(in(missing)) : std::move(text), "", is_missing};
@@ -148,11 +168,20 @@ std::string annulment_text(const voice& in, const plan_objective& of) {
     return in(words::plan_annulled, isolated(in.text(of.annulled)));
 }
 
-std::vector<const plan_project*> counted_projects(const strategy_plan& plan) {
+std::string numbered_title(const voice& in, const plan_project& of) {
+    return in.digits(of.number) + " " + isolated(of.what);
+}
+
+std::vector<const plan_project*> planned_projects(const strategy_plan& plan) {
     std::vector<const plan_project*> all;
     for (const plan_objective& objective : plan.objectives)
         for (const plan_project& one : objective.projects)
             if (one.is_planned) all.push_back(&one);
+    return all;
+}
+
+std::vector<const plan_project*> counted_projects(const strategy_plan& plan) {
+    std::vector<const plan_project*> all = planned_projects(plan);
     std::ranges::stable_sort(all, std::greater{}, &plan_project::votes);
     return all;
 }
@@ -271,6 +300,7 @@ strategy_plan translated(const voice& in, strategy_plan plan) {
                 *text = found->second;
             }
     });
+    translate_added(in, plan);
     return plan;
 }
 
@@ -316,16 +346,25 @@ strategy strategy_of(const voice& in, const strategy_record& told, bool with_nam
     all.people = in(words::pair, in(words::people_joined), content::attendance_figure(in, told.attendance));
     if (told.is_sample) all.sample = in(words::sample);
     if (plan.is_tracked) all.parts.push_back(progress_part(in, plan, told.now));
-    if (!plan.objectives.empty()) all.parts.push_back(written_summary(in, told, plan));
+    if (!plan.objectives.empty()) {
+        all.parts.push_back(written_summary(in, told, plan));
+        all.parts.back().callout = vision_cell(in, plan);
+    }
+    if (has_funding(plan)) all.parts.push_back(funding_request_part(in, plan));
+    append_parts(all.parts, prose_parts(std::string(in(words::background)), 1, plan.added.background));
     if (plan.has_chosen) all.parts.push_back(chosen_projects(in, plan));
     all.parts.push_back(objectives(in, plan));
     for (const plan_notices& vote : plan.notices)
         for (const std::string& text : content::notice_texts(in, vote.notices, notice_prominence::beside))
             all.parts.back().points.push_back(in(words::pair, quoted_name(in, in.text(vote.title)), text));
     std::uint64_t number = 0;
-    for (const plan_objective& one : plan.objectives)
+    for (const plan_objective& one : plan.objectives) {
         all.parts.push_back(objective_part(in, plan, one, ++number, with_names));
+        append_parts(all.parts, prose_parts("", 2, one.details.description));
+    }
     for (const plan_objective& one : plan.not_adopted) all.parts.push_back(not_adopted_part(in, plan, one, with_names));
+    append_parts(all.parts, added_tables(in, plan));
+    append_parts(all.parts, prose_parts(std::string(in(words::governance)), 1, plan.added.governance));
     if (told.omits_progress) {
         auto& first = all.parts.front().paragraphs;
         first.emplace(first.begin(), in(words::plan_as_adopted_is));

@@ -24,6 +24,7 @@ struct strategy_cell {
     std::string_view status{};  // of a project, as in the protocol, or "overdue"
     std::string note{};         // right after the text: that it is not translated
     double tint = 0;            // of a figure, from 0 for the lowest to 1 for the highest
+    bool is_strong = false;
 };
 
 struct status_total {
@@ -36,9 +37,11 @@ struct status_total {
 enum class table_layout : std::uint8_t {
     list,
     list_with_total,
-    figures,    // names in the first column, and tinted figures beside them
-    sheet,      // a title row, and then labels and values in turn
-    signatures  // only heads
+    figures,      // names in the first column, and tinted figures beside them
+    sheet,        // a title row, and then labels and values in turn
+    signatures,   // only heads
+    key_figures,  // large figures as heads, and what they count in the one row
+    gantt         // a list whose last columns are periods, under their years; a tinted cell is part of a bar
 };
 
 struct strategy_table {
@@ -64,6 +67,9 @@ struct strategy_part {
     bool begins_page = false;
     std::vector<result_chart> charts{};
     std::vector<std::string> notes{};  // in small print at its end
+    bool is_landscape = false;
+
+    strategy_cell callout{};  // the vision, before the paragraphs
 };
 
 struct strategy_link {
@@ -87,6 +93,7 @@ struct strategy {
     std::vector<document_image> logos{};
     std::string accent{};           // as in the agenda
     strategy_link other_version{};  // of the public page: with progress, or as adopted
+    bool has_cover_page = true;     // in the Word file, with the contents
 };
 
 // Which of its two versions the public page shows, and where the other one is.
@@ -107,7 +114,10 @@ strategy public_strategy(const voice& in, strategy_record told, const plan_versi
 // The minutes or the strategy document, with chapters from a summary to the annexes.
 strategy strategy_of(const voice& in, const minutes& told, content::document_kind kind);
 
-// The plan with each project's answers in the voice's language, where they are translated.
+// As of the end of a local day such as "2028-03-15", or else of now.
+strategy progress_report(const voice& in, const minutes& told, std::string_view day);
+
+// The plan with the organisers' texts and each project's answers in the voice's language, where they are translated.
 strategy_plan translated(const voice& in, strategy_plan plan);
 
 // The answers of a project that can be translated, by question.

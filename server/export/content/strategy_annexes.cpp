@@ -50,29 +50,6 @@ std::vector<const plan_project*> all_projects(const strategy_plan& plan) {
     return all;
 }
 
-// What the tables themselves wrote, wherever this document shows a correction or a translation instead.
-strategy_part original_wording(const voice& in, const minutes& told) {
-    strategy_part part{std::string(in(words::plan_original)), {}, {}, {}};
-    for (const word head : {words::number_sign, words::question, words::plan_original_text, words::report_now})
-        part.table.heads.emplace_back(in(head));
-    part.table.widths = {8, 18, 37, 37};
-    const std::map<std::string, word> questions{{"what", words::plan_project}, {"lead", words::plan_lead},
-        {"with", words::plan_with}, {"step", words::plan_first_step}, {"by", words::plan_by},
-        {"cost", words::plan_cost}, {"sign", words::plan_sign}};
-    const strategy_plan &plan = told.strategy.plan, shown = translated(in, plan);
-    const auto as_written = all_projects(plan), as_shown = all_projects(shown);
-    for (std::size_t i = 0; i < as_written.size(); ++i) {
-        const plan_project& one = *as_written[i];
-        if (one.table.empty()) continue;
-        project_answers now = answer_texts(in, *as_shown[i], plan.money);
-        for (const auto& [question, text] : original_texts(in, one, plan.money))
-            if (!text.empty() && text != now[question])
-                part.table.rows.push_back({number_cell(in, one), {std::string(in(questions.at(question))), ""},
-                    {text, ""}, {now[question], ""}});
-    }
-    return part;
-}
-
 std::string came_to(const voice& in, const decision& of) {
     if (of.status != item_status::closed) return std::string(status_name(in, of.status));
     // Each option has a line: names of the other direction are hard to read in a running list.
@@ -133,6 +110,28 @@ strategy_part vote_history_part(const voice& in, const minutes& told, const std:
 
 }  // namespace
 
+strategy_part original_wording(const voice& in, const minutes& told) {
+    strategy_part part{std::string(in(words::plan_original)), {}, {}, {}};
+    for (const word head : {words::number_sign, words::question, words::plan_original_text, words::report_now})
+        part.table.heads.emplace_back(in(head));
+    part.table.widths = {8, 18, 37, 37};
+    const std::map<std::string, word> questions{{"what", words::plan_project}, {"lead", words::plan_lead},
+        {"with", words::plan_with}, {"step", words::plan_first_step}, {"by", words::plan_by},
+        {"cost", words::plan_cost}, {"sign", words::plan_sign}};
+    const strategy_plan &plan = told.strategy.plan, shown = translated(in, plan);
+    const auto as_written = all_projects(plan), as_shown = all_projects(shown);
+    for (std::size_t i = 0; i < as_written.size(); ++i) {
+        const plan_project& one = *as_written[i];
+        if (one.table.empty()) continue;
+        project_answers now = answer_texts(in, *as_shown[i], plan.money);
+        for (const auto& [question, text] : original_texts(in, one, plan.money))
+            if (!text.empty() && text != now[question])
+                part.table.rows.push_back({number_cell(in, one), {std::string(in(questions.at(question))), ""},
+                    {text, ""}, {now[question], ""}});
+    }
+    return part;
+}
+
 strategy_table summary_table(const voice& in, const minutes& told) {
     std::vector<const decision*> votes = listed_votes(told, content::document_kind::minutes);
     std::erase_if(votes, [&](const decision* one) { return !content::is_in_summary(told, *one); });
@@ -149,18 +148,17 @@ strategy_table summary_table(const voice& in, const minutes& told) {
     return table;
 }
 
-std::vector<strategy_part> strategy_annexes(
-    const voice& in, const minutes& told, content::document_kind kind, const std::string& proof) {
+std::vector<strategy_part> vote_annexes(const voice& in, const minutes& told, content::document_kind kind,
+    const std::string& proof, std::vector<strategy_part> sections) {
     const std::vector<const decision*> votes = listed_votes(told, kind);
     std::vector<strategy_part> parts{{std::string(in(words::plan_decided)), {}, votes_table(in, votes), {}}};
     if (std::cmp_less(votes.size(), std::ranges::count(told.decisions, true, &decision::speaks)))
         parts.front().notes.emplace_back(in(words::document_numbering));
     parts.front().notes.push_back(proof);
     if (!content::has_check_codes(told)) parts.clear();
+    append_parts(parts, std::move(sections));
     if (strategy_part part = vote_history_part(in, told, votes); !part.points.empty()) parts.push_back(std::move(part));
     if (strategy_part part = also_said(in, told, kind); !part.points.empty()) parts.push_back(std::move(part));
-    if (kind == content::document_kind::minutes && !told.strategy.plan.objectives.empty()) return parts;
-    if (strategy_part part = original_wording(in, told); !part.table.rows.empty()) parts.push_back(std::move(part));
     return parts;
 }
 

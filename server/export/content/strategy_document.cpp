@@ -11,6 +11,8 @@
 #include "server/export/words.hpp"
 #include "server/export/content/participation_text.hpp"
 #include "server/export/content/reasons_text.hpp"
+#include "server/export/content/participant_profile.hpp"
+#include "server/export/content/strategy_content.hpp"
 
 #include <algorithm>
 #include <array>
@@ -24,45 +26,59 @@ constexpr std::size_t chart_rows_on_page = 20, long_label_rows_on_page = 10, lon
 
 using document_parts = std::vector<strategy_part>;
 
-void append_parts(document_parts& to, document_parts more) { std::ranges::move(more, std::back_inserter(to)); }
-
-strategy_part subsection(strategy_part part) {
-    part.level = 2;
-    return part;
-}
-
 document_parts summary_chapter(const voice& in, const minutes& told, const strategy_plan& plan,
     content::document_kind kind, const std::string& people) {
-    const bool is_minutes = kind == content::document_kind::minutes;
-    document_parts parts{is_minutes ? strategy_part{std::string(in(words::document_summary)), {people}, {}, {}}
-                                    : written_summary(in, told.strategy, plan)};
-    strategy_part& summary = parts.front();
-    summary.begins_page = true;
-    if (is_minutes) {
-        summary.table = summary_table(in, told);
+    if (kind == content::document_kind::minutes) {
+        strategy_part summary{std::string(in(words::document_summary)), {people}, summary_table(in, told), {}};
         if (summary.table.rows.empty()) summary.paragraphs.emplace_back(in(words::plan_none));
-        return parts;
+        return {summary};
     }
-    if (told.strategy.omits_progress) summary.paragraphs.emplace_back(in(words::plan_as_adopted_is));
-    if (plan.objectives.empty()) {
-        summary.paragraphs.emplace_back(in(words::plan_no_objectives));
-        return parts;
-    }
-    parts.push_back(subsection(adopted_priorities(in, plan)));
-    if (!plan.has_chosen) return parts;
-    parts.push_back(subsection(chosen_projects(in, plan)));
-    parts.back().table.widths = {7, 29, 19, 18, 27};
+    if (!plan.objectives.empty()) return summary_page(in, told.strategy, plan);
+    strategy_part summary = written_summary(in, told.strategy, plan);
+    summary.paragraphs.emplace_back(in(words::plan_no_objectives));
+    return {summary};
+}
+
+// With the presenter's slides that the organisers chose to quote.
+document_parts background_chapter(const voice& in, const minutes& told, const strategy_plan& plan) {
+    document_parts parts = prose_parts("", 2, plan.added.background);
+    for (const item& one : told.items)
+        if (one.kind == item_kind::slide && std::ranges::count(plan.added.slides, one.id) > 0)
+            append_parts(parts, prose_parts(isolated(in.text(one.title)), 2, in.text(one.note)));
+    if (!parts.empty()) parts.insert(parts.begin(), {std::string(in(words::background)), {}, {}, {}});
     return parts;
 }
 
-document_parts participants_chapter(const voice& in, const minutes& told) {
+// The summary has the vision itself, so this is only for what is said about it.
+document_parts vision_chapter(const voice& in, const strategy_plan& plan) {
+    const plan_details& goal = plan.added.goal;
+    document_parts parts = prose_parts("", 2, goal.description);
+    if (strategy_table table = indicator_table(in, goal.indicators); !table.rows.empty())
+        parts.push_back(subsection({std::string(in(words::indicators)), {}, std::move(table), {}}));
+    append_parts(parts, prose_parts(std::string(in(words::risks)), 2, goal.risks));
+    if (parts.empty()) return parts;
+    parts.insert(parts.begin(), {std::string(in(words::vision)), {}, {}, {}});
+    parts.front().callout = vision_cell(in, plan);
+    return parts;
+}
+
+document_parts landscape_chapters(const voice& in, const strategy_plan& plan) {
+    document_parts parts{
+        work_plan_part(in, plan, true), budget_part(in, plan), subsection(funding_sources_part(in, plan))};
+    if (plan.added.includes("framework")) parts.insert(parts.begin(), framework_part(in, plan));
+    std::erase_if(parts, [](const strategy_part& one) { return one.table.rows.empty(); });
+    for (strategy_part& part : parts) part.is_landscape = true;
+    return parts;
+}
+
+strategy_part groups_part(const voice& in, const minutes& told) {
     strategy_part part{std::string(in(words::people_joined)), {}, {}, {}};
     part.table = {{std::string(in(words::group)), std::string(in(words::people_joined))}, {75, 25}, {},
         table_layout::list_with_total};
     for (const group_cut& cut : told.joined)
         if (cut.voters > 0)
             part.table.rows.push_back({{group_name(in, told.plan, cut.id), ""}, {in.number(cut.voters), ""}});
-    if (part.table.rows.empty()) return {};
+    if (part.table.rows.empty()) return part;
     const workshop_attendance& attendance = told.strategy.attendance;
     part.notes = {merged_groups_text(in, told, told.joined), content::groups_basis_text(in, attendance)};
     if (attendance.people > attendance.recorded)
@@ -72,7 +88,7 @@ document_parts participants_chapter(const voice& in, const minutes& told) {
         part.table.rows.push_back({{std::string(in(words::document_total)), ""}, {in.number(attendance.people), ""}});
     else
         part.table.layout = table_layout::list;
-    return {part};
+    return part;
 }
 
 // The SWOT analysis, and the other boards that participants filled.
@@ -120,6 +136,18 @@ strategy_part result_part(
     return part;
 }
 
+// The minutes have the evaluation among their polls.
+document_parts participants_chapter(const voice& in, const minutes& told, bool has_evaluation) {
+    document_parts parts{groups_part(in, told)};
+    for (const decision& one : told.decisions) {
+        if (!has_final_result(one) || !one.has_result()) continue;
+        if (one.role == item_role::profile) parts.push_back(profile_part(in, one, told.plan.rules.group_limit));
+        if (one.role == item_role::evaluation && has_evaluation)
+            parts.push_back(subsection(result_part(in, told, one, isolated(in.text(one.plan.title)), {})));
+    }
+    return parts.size() > 1 || !parts.front().table.rows.empty() ? parts : document_parts{};
+}
+
 // The chapter of a vote that has a section.
 word chapter_of(const decision& of) {
     if (of.role == item_role::election) return words::document_elections;
@@ -131,38 +159,62 @@ word chapter_of(const decision& of) {
     return words::document_polls;
 }
 
-// A chapter for each vote on the plan's priorities, and then one for each other kind of vote.
-document_parts results_chapter(
+strategy_part vote_section(const voice& in, const minutes& told, const std::vector<history_line>& history,
+    const decision& of, std::string title, std::string lead) {
+    strategy_part part =
+        result_part(in, told, of, std::move(title), {std::move(lead), content::conditions_text(in, of)});
+    for (const history_line& line : history)
+        if (line.vote == &of && line.kind == "runoff" && !of.decided.runoffs.empty())
+            part.paragraphs.push_back(line.text);
+    return subsection(std::move(part));
+}
+
+bool has_section(const minutes& told, const strategy_plan& plan, const decision& vote, content::document_kind kind) {
+    return has_final_result(vote) && vote.has_result() && std::ranges::count(plan.priority_votes, vote.plan.id) == 0 &&
+        content::coverage_of(told, vote, kind) == content::coverage::section;
+}
+
+// The strategy states their outcome, so their figures belong in its annex.
+bool is_behind_strategy(const strategy_plan& plan, const decision& vote) {
+    return !plan.objectives.empty() &&
+        (vote.role == item_role::vision || vote.role == item_role::projects || vote.role == item_role::funding);
+}
+
+// The votes on the priorities, and then the others that the strategy rests on.
+document_parts strategy_votes(
     const voice& in, const minutes& told, const strategy_plan& plan, content::document_kind kind) {
     const std::vector<history_line> history = history_of(in, told);
-    const auto section = [&](const decision& of, std::string title, std::string lead) {
-        strategy_part part =
-            result_part(in, told, of, std::move(title), {std::move(lead), content::conditions_text(in, of)});
-        for (const history_line& line : history)
-            if (line.vote == &of && line.kind == "runoff" && !of.decided.runoffs.empty())
-                part.paragraphs.push_back(line.text);
-        return part;
-    };
     document_parts parts;
     for (const std::string& id : plan.priority_votes) {
-        const decision& priorities = *told.of(id);
-        parts.push_back(
-            section(priorities, std::string(in(words::document_priorities)), question_text(in, priorities)));
-        append_parts(parts, group_sections(in, told, priorities));
+        const decision& vote = *told.of(id);
+        parts.push_back(vote_section(
+            in, told, history, vote, std::string(in(words::document_priorities)), question_text(in, vote)));
+        append_parts(parts, group_sections(in, told, vote));
     }
-    const auto has_section = [&](const decision& one) {
-        return has_final_result(one) && one.has_result() && std::ranges::count(plan.priority_votes, one.plan.id) == 0 &&
-            content::coverage_of(told, one, kind) == content::coverage::section;
-    };
+    for (const decision& one : told.decisions)
+        if (is_behind_strategy(plan, one) && has_section(told, plan, one, kind))
+            parts.push_back(vote_section(in, told, history, one,
+                std::string(in(one.role == item_role::vision ? words::vision : words::document_selection)),
+                question_text(in, one)));
+    return parts;
+}
+
+// A chapter for each other kind of vote.
+document_parts results_chapters(
+    const voice& in, const minutes& told, const strategy_plan& plan, content::document_kind kind) {
+    const std::vector<history_line> history = history_of(in, told);
+    document_parts parts;
     std::uint64_t decisions = 0;
     for (const word chapter :
         {words::document_resolutions, words::document_elections, words::decided, words::document_polls}) {
         document_parts votes;
         for (const decision& one : told.decisions)
-            if (chapter_of(one).number == chapter.number && has_section(one))
-                votes.push_back(subsection(kind == content::document_kind::minutes
-                        ? section(one, isolated(in.text(one.plan.title)), "")
-                        : section(one, in(words::document_decision, in.number(++decisions)), question_text(in, one))));
+            if (chapter_of(one).number == chapter.number && has_section(told, plan, one, kind) &&
+                !is_behind_strategy(plan, one))
+                votes.push_back(kind == content::document_kind::minutes
+                        ? vote_section(in, told, history, one, isolated(in.text(one.plan.title)), "")
+                        : vote_section(in, told, history, one, in(words::document_decision, in.number(++decisions)),
+                              question_text(in, one)));
         if (!votes.empty()) parts.push_back({std::string(in(chapter)), {}, {}, {}});
         append_parts(parts, std::move(votes));
     }
@@ -172,6 +224,7 @@ document_parts results_chapter(
 // What minutes say of a plan that has a document of its own: the votes that were left undecided.
 strategy_plan plan_for_minutes(strategy_plan plan) {
     using kind = plan_loose_end::kind;
+    plan.added = {};
     if (plan.objectives.empty()) return plan;
     strategy_plan reduced;
     for (plan_loose_end& end : plan.open)
@@ -203,6 +256,37 @@ strategy_part signatures_part(const voice& in, const std::vector<std::string>& n
     return {std::string(in(words::document_signatures)), {}, {names, widths, {}, table_layout::signatures}, {}};
 }
 
+document_parts main_chapters(
+    const voice& in, const minutes& told, const strategy_plan& plan, content::document_kind kind) {
+    document_parts parts = background_chapter(in, told, plan);
+    if (plan.objectives.empty())
+        append_parts(parts, participants_chapter(in, told, kind != content::document_kind::minutes));
+    if (plan.added.includes("analysis")) append_parts(parts, analysis_chapter(in, told));
+    append_parts(parts, vision_chapter(in, plan));
+    append_parts(parts, objective_chapters(in, told, plan));
+    append_parts(parts, landscape_chapters(in, plan));
+    append_parts(parts, progress_chapter(in, plan, told.strategy.now));
+    append_parts(parts, prose_parts(std::string(in(words::governance)), 1, plan.added.governance));
+    append_parts(parts, results_chapters(in, told, plan, kind));
+    if (strategy_part part = support_requested(in, plan); !part.points.empty()) parts.push_back(std::move(part));
+    if (strategy_part part = all_open_issues(in, plan); !part.points.empty() && plan.added.includes("open_issues"))
+        parts.push_back(std::move(part));
+    return parts;
+}
+
+document_parts annexes(const voice& in, const minutes& told, const strategy_plan& plan, content::document_kind kind,
+    const std::string& proof) {
+    document_parts parts = vote_annexes(in, told, kind, proof, strategy_votes(in, told, plan, kind));
+    if (!plan.objectives.empty()) parts.front().begins_page = true;
+    if (!plan.objectives.empty() && plan.added.includes("participants")) {
+        document_parts people = participants_chapter(in, told, true);
+        if (!people.empty()) people.front().title = in(words::annex_participants);
+        append_parts(parts, std::move(people));
+    }
+    if (plan.added.includes("unselected")) append_parts(parts, unselected_annex(in, told, plan));
+    return parts;
+}
+
 }  // namespace
 
 strategy strategy_of(const voice& in, const minutes& told, content::document_kind kind) {
@@ -215,21 +299,21 @@ strategy strategy_of(const voice& in, const minutes& told, content::document_kin
     if (told.ends_early) all.warning = in(words::ends_early, in.number(told.entries));
 
     document_parts parts = summary_chapter(in, told, plan, kind, all.people);
+    parts.front().begins_page = true;
     const std::size_t summary_end = parts.size();
-    append_parts(parts, progress_chapter(in, plan, told.strategy.now));
-    append_parts(parts, participants_chapter(in, told));
-    append_parts(parts, analysis_chapter(in, told));
-    append_parts(parts, results_chapter(in, told, plan, kind));
-    append_parts(parts, project_chapters(in, told, plan));
-    if (in.language() != told.strategy.language) mark_untranslated(in, told.strategy.plan, parts);
-    for (const auto make : {&support_requested, &all_open_issues})
-        if (strategy_part part = make(in, plan); !part.points.empty()) parts.push_back(std::move(part));
+    append_parts(parts, main_chapters(in, told, plan, kind));
     all.signatures = signatories(in, told.strategy.paper, content::has_decisions(told));
-    if (!all.signatures.empty()) parts.push_back(signatures_part(in, all.signatures));
-    if (!plan.objectives.empty()) parts.back().paragraphs.emplace_back(in(words::document_approval));
-    append_parts(parts, strategy_annexes(in, told, kind, all.proof));
-    if (summary_end < parts.size())
-        parts[summary_end].begins_page = plan.has_chosen;  // that summary can be handed on alone
+    if (!plan.added.includes("signatures")) all.signatures.clear();
+    if (!all.signatures.empty()) {
+        parts.push_back(signatures_part(in, all.signatures));
+        if (!plan.objectives.empty()) parts.back().paragraphs.emplace_back(in(words::document_approval));
+    }
+    append_parts(parts, annexes(in, told, plan, kind, all.proof));
+    if (in.language() != told.strategy.language) mark_untranslated(in, told.strategy.plan, parts);
+    if (plan.added.includes("originals", false))
+        if (strategy_part part = original_wording(in, told); !part.table.rows.empty()) parts.push_back(std::move(part));
+    if (summary_end < parts.size() && !plan.objectives.empty())
+        parts[summary_end].begins_page = true;  // the summary can be handed on alone
     for (strategy_part& part : parts) std::erase(part.notes, "");
     all.parts = std::move(parts);
     return all;

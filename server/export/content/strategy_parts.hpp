@@ -13,11 +13,25 @@ strategy_plan plan_in_language(const voice& in, const strategy_record& told);
 
 std::string joined(const std::vector<std::string>& texts, std::string_view between);
 
+strategy_cell plain_cell(std::string_view text);
+
+// A part with an empty table.
+strategy_part table_part(const voice& in, word title, std::initializer_list<word> heads, std::vector<int> widths);
+
+void append_parts(std::vector<strategy_part>& to, std::vector<strategy_part> more);
+strategy_part subsection(strategy_part part);
+
 // The text, or else the word, marked as missing.
 strategy_cell cell_or(const voice& in, std::string text, word missing);
 
 // The projects that the total cost covers, most votes first.
 std::vector<const plan_project*> counted_projects(const strategy_plan& plan);
+
+// The same in the order of their numbers.
+std::vector<const plan_project*> planned_projects(const strategy_plan& plan);
+
+// "1.2" and its title.
+std::string numbered_title(const voice& in, const plan_project& of);
 
 std::string total_text(const voice& in, const strategy_plan& plan);
 std::string question_text(const voice& in, const decision& of);
@@ -31,7 +45,10 @@ strategy_cell number_cell(const voice& in, const plan_project& of);
 // Who met and what they adopted, in a few sentences.
 strategy_part written_summary(const voice& in, const strategy_record& told, const strategy_plan& plan);
 
-// The same as a few points for a slide.
+// The strategy on one page.
+std::vector<strategy_part> summary_page(const voice& in, const strategy_record& told, const strategy_plan& plan);
+
+// The summary as a few points for a slide.
 std::vector<std::string> summary_points(const voice& in, const strategy_plan& plan);
 
 // Which small groups are combined; "" if none is.
@@ -57,14 +74,20 @@ strategy_part open_issues(const voice& in, const strategy_plan& plan);
 // Each objective with its support.
 strategy_part adopted_priorities(const voice& in, const strategy_plan& plan);
 
-// The objectives with a sheet for each project; the timeline, the budget and the results framework.
-std::vector<strategy_part> project_chapters(const voice& in, const minutes& told, const strategy_plan& plan);
+// A chapter for each objective, with a sheet for each of its planned projects.
+std::vector<strategy_part> objective_chapters(const voice& in, const minutes& told, const strategy_plan& plan);
+
+// The projects that are not in the plan.
+std::vector<strategy_part> unselected_annex(const voice& in, const minutes& told, const strategy_plan& plan);
 
 // The summary of the minutes: each of their main votes with its result and check code.
 strategy_table summary_table(const voice& in, const minutes& told);
 
-// The votes and their history, the ideas that became no option, and the original wording of corrected answers.
-std::vector<strategy_part> strategy_annexes(
-    const voice& in, const minutes& told, content::document_kind kind, const std::string& proof);
+// The votes with these sections on them and their history, and the ideas that became no option.
+std::vector<strategy_part> vote_annexes(const voice& in, const minutes& told, content::document_kind kind,
+    const std::string& proof, std::vector<strategy_part> sections);
+
+// What the working groups themselves wrote, wherever the document shows a correction or a translation instead.
+strategy_part original_wording(const voice& in, const minutes& told);
 
 }  // namespace sawt::exporting

@@ -6,24 +6,14 @@
 #include "server/export/words.hpp"
 #include "server/export/content/idea_sources.hpp"
 #include "server/export/content/reasons_text.hpp"
+#include "server/export/content/strategy_content.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace sawt::exporting {
 
 namespace {
-
-strategy_cell plain_cell(std::string_view text) { return {std::string(text), ""}; }
-
-strategy_cell cost_cell(const voice& in, const strategy_plan& plan, const plan_project& of) {
-    return cell_or(in, of.cost ? cost_text(in, *of.cost, plan.money) : "", words::plan_to_fill);
-}
-
-strategy_cell deadline_cell(const voice& in, const plan_project& of) {
-    return cell_or(in, due_text(in, of.by), words::plan_to_fill);
-}
-
-strategy_cell title_cell(const voice& in, const plan_project& of) { return cell_or(in, of.what, words::plan_to_fill); }
 
 word selection_word(const strategy_plan& plan, const plan_project& of) {
     if (of.is_chosen) return words::document_selected;
@@ -51,22 +41,38 @@ strategy_cell project_state(const voice& in, const strategy_plan& plan, const pl
     return cell;
 }
 
+// What nobody has said is left out.
 strategy_part project_sheet(const voice& in, const strategy_plan& plan, const plan_project& of, utc_seconds now) {
-    const auto label = [&](word name) { return plain_cell(in(name)); };
     strategy_part part{"", {}, {}, {}};
+    auto& rows = part.table.rows;
     part.table.layout = table_layout::sheet;
     part.table.widths = {15, 40, 15, 30};
-    part.table.rows = {{number_cell(in, of), title_cell(in, of)},
-        {label(words::plan_lead), cell_or(in, of.lead, words::plan_nobody), label(words::plan_with),
-            cell_or(in, of.with, words::plan_nobody)},
-        {label(words::plan_first_step), cell_or(in, of.step, words::plan_to_fill), label(words::plan_by),
-            deadline_cell(in, of)},
-        {label(words::plan_sign), cell_or(in, of.sign, words::plan_to_fill), label(words::plan_cost),
-            cost_cell(in, plan, of)},
-        {label(words::report_status), project_state(in, plan, of, now)}};
-    if (!of.helpers.empty())
-        part.table.rows.back().insert(
-            part.table.rows.back().end(), {label(words::document_volunteers), plain_cell(volunteer_names(in, of))});
+    rows = {{number_cell(in, of), plain_cell(of.what)}};
+    bool has_room = false;
+    const auto add = [&](word label, strategy_cell value, bool takes_row = false) {
+        if (value.text.empty()) return;
+        const bool begins_row = takes_row || !has_room;
+        if (begins_row) rows.emplace_back();
+        rows.back().insert(rows.back().end(), {plain_cell(in(label)), std::move(value)});
+        has_room = begins_row && !takes_row;
+    };
+    std::vector<std::string> indicators;
+    for (const plan_indicator& one : of.details.indicators) {
+        const std::string target = target_text(in, one);
+        indicators.push_back(target.empty() ? one.name : in(words::pair, isolated(one.name), target));
+    }
+    const bool has_start = !of.details.start.empty();
+    add(words::description, plain_cell(of.details.description), true);
+    add(words::plan_lead, plain_cell(of.lead));
+    add(words::plan_with, plain_cell(of.with));
+    add(words::plan_first_step, plain_cell(of.step));
+    add(has_start ? words::period : words::plan_by,
+        plain_cell(has_start ? period_text(in, of.details.start, of.by) : due_text(in, of.by)));
+    add(words::plan_sign, plain_cell(indicators.empty() ? of.sign : joined(indicators, "\n")));
+    add(words::plan_cost, plain_cell(of.cost ? cost_text(in, *of.cost, plan.money) : ""));
+    add(words::report_status, project_state(in, plan, of, now));
+    add(words::document_volunteers, plain_cell(of.helpers.empty() ? "" : volunteer_names(in, of)));
+    add(words::risks, plain_cell(of.details.risks), true);
     return part;
 }
 
@@ -81,84 +87,14 @@ std::string ideas_text(const voice& in, const minutes& told, const plan_objectiv
     return ideas.empty() ? "" : in(words::pair, in(words::document_ideas), joined(ideas, " · "));
 }
 
-void add_reasons(const voice& in, const minutes& told, const plan_objective& of, strategy_part& to) {
+void add_reasons(const voice& in, const minutes& told, const plan_objective& of, std::vector<strategy_part>& to) {
     const auto vote = told.reasons.find(of.item);
     if (vote == told.reasons.end() || !of.annulled.empty()) return;
     const auto about = std::ranges::find(vote->second, of.option, &option_reasons::option);
     if (about == vote->second.end()) return;
-    strategy_part quoted = reasons_part(in, *about, quoted_reasons_max);
-    to.paragraphs.push_back(std::move(quoted.paragraphs.front()));
-    to.table = std::move(quoted.table);
-}
-
-strategy_part table_part(const voice& in, word title, std::initializer_list<word> heads, std::vector<int> widths) {
-    strategy_part part{std::string(in(title)), {}, {}, {}};
-    for (const word head : heads) part.table.heads.emplace_back(in(head));
-    part.table.widths = std::move(widths);
-    return part;
-}
-
-strategy_part deadlines_part(const voice& in, const strategy_plan& plan) {
-    strategy_part part = table_part(
-        in, words::report_timeline, {words::plan_by, words::plan_project, words::plan_first_step}, {19, 42, 39});
-    auto projects = counted_projects(plan);
-    // A month without a day ends after its days, and a project without a deadline comes last.
-    std::ranges::stable_sort(projects, {}, [](const plan_project* one) { return one->by + "~"; });
-    for (const plan_project* one : projects)
-        part.table.rows.push_back(
-            {deadline_cell(in, *one), title_cell(in, *one), cell_or(in, one->step, words::plan_to_fill)});
-    return part;
-}
-
-// Calls `add` for each counted project, by objective, with the objective's name beside the first of them.
-template <class Add> void by_objective(const voice& in, const strategy_plan& plan, Add add) {
-    const auto counted = counted_projects(plan);
-    std::uint64_t number = 0;
-    for (const plan_objective& objective : plan.objectives) {
-        std::string name = in.number(++number) + ". " + isolated(in.text(objective.text));
-        for (const plan_project& one : objective.projects)
-            if (std::ranges::find(counted, &one) != counted.end()) add(plain_cell(std::exchange(name, "")), one);
-    }
-}
-
-// The ends of the ranges have a column each, so that a reader can add them up.
-strategy_part budget_part(const voice& in, const strategy_plan& plan) {
-    strategy_part part =
-        table_part(in, words::document_budget, {words::number_sign, words::plan_project}, {8, 52, 20, 20});
-    if (!plan.cost) return part;
-    const bool is_exact = plan.cost->upto == plan.cost->above;
-    const std::string unit = plan.money.empty() ? "" : " (" + plan.money + ")";
-    part.table.heads.push_back(std::string(in(is_exact ? words::plan_cost : words::document_at_least)) + unit);
-    if (is_exact)
-        part.table.widths = {8, 62, 30};
-    else
-        part.table.heads.push_back(std::string(in(words::document_at_most)) + unit);
-    const auto add_row = [&](strategy_cell number, strategy_cell name, const std::optional<cost_band>& cost) {
-        auto& row = part.table.rows.emplace_back(std::vector{std::move(number), std::move(name)});
-        row.push_back(cell_or(in, cost ? in.number(cost->above) : "", words::plan_to_fill));
-        if (cost && !is_exact)
-            row.push_back(plain_cell(cost->upto ? in.number(*cost->upto) : std::string(in(words::document_no_limit))));
-        row.resize(part.table.heads.size());
-    };
-    by_objective(in, plan, [&](const strategy_cell&, const plan_project& one) {
-        add_row(number_cell(in, one), title_cell(in, one), one.cost);
-    });
-    part.table.layout = table_layout::list_with_total;
-    add_row({}, plain_cell(in(words::document_total)), plan.cost);
-    if (plan.projects_without_cost > 0 || !plan.budgets.empty() || plan.remaining_cost)
-        part.notes.push_back(total_text(in, plan));
-    return part;
-}
-
-strategy_part framework_part(const voice& in, const strategy_plan& plan) {
-    strategy_part part = table_part(in, words::document_framework,
-        {words::document_objective, words::plan_project, words::plan_sign, words::plan_lead, words::plan_by},
-        {21, 24, 23, 18, 14});
-    by_objective(in, plan, [&](const strategy_cell& objective, const plan_project& one) {
-        part.table.rows.push_back({objective, title_cell(in, one), cell_or(in, one.sign, words::plan_to_fill),
-            cell_or(in, one.lead, words::plan_nobody), deadline_cell(in, one)});
-    });
-    return part;
+    to.push_back(subsection(reasons_part(in, *about, quoted_reasons_max)));
+    to.back().title = in(words::reasons_heading);
+    to.back().notes = std::exchange(to.back().paragraphs, {});
 }
 
 }  // namespace
@@ -175,27 +111,39 @@ strategy_part adopted_priorities(const voice& in, const strategy_plan& plan) {
     return part;
 }
 
-std::vector<strategy_part> project_chapters(const voice& in, const minutes& told, const strategy_plan& plan) {
-    if (plan.objectives.empty() && plan.not_adopted.empty()) return {};
-    std::vector<strategy_part> parts{{std::string(in(words::document_projects)), {}, {}, {}}};
-    const auto add = [&](strategy_part part, const plan_objective& of) {
-        part.level = 2;
-        part.table = {};
-        if (std::string ideas = ideas_text(in, told, of); !ideas.empty()) part.paragraphs.push_back(std::move(ideas));
-        add_reasons(in, told, of, part);
-        parts.push_back(std::move(part));
-        for (const plan_project& one : of.projects)
-            if (!one.is_void) parts.push_back(project_sheet(in, plan, one, told.strategy.now));
-    };
+std::vector<strategy_part> objective_chapters(const voice& in, const minutes& told, const strategy_plan& plan) {
+    std::vector<strategy_part> parts;
     std::uint64_t number = 0;
-    for (const plan_objective& one : plan.objectives) add(objective_part(in, plan, one, ++number, true), one);
-    for (const plan_objective& one : plan.not_adopted) add(not_adopted_part(in, plan, one, true), one);
-    for (const auto make : {&deadlines_part, &budget_part, &framework_part}) {
-        strategy_part part = make(in, plan);
-        if (plan.has_chosen) part.paragraphs.emplace_back(in(words::document_selected_only));
-        if (!part.table.rows.empty()) parts.push_back(std::move(part));
+    for (const plan_objective& one : plan.objectives) {
+        strategy_part& head = parts.emplace_back(objective_part(in, plan, one, ++number, true));
+        head.table = {};
+        if (std::string ideas = ideas_text(in, told, one); !ideas.empty()) head.paragraphs.push_back(std::move(ideas));
+        append_parts(parts, prose_parts("", 2, one.details.description));
+        add_reasons(in, told, one, parts);
+        if (strategy_table table = indicator_table(in, one.details.indicators); !table.rows.empty())
+            parts.push_back(subsection({std::string(in(words::indicators)), {}, std::move(table), {}}));
+        append_parts(parts, prose_parts(std::string(in(words::risks)), 2, one.details.risks));
+        if (std::ranges::any_of(one.projects, &plan_project::is_planned))
+            parts.push_back(subsection({std::string(in(words::objective_projects)), {}, {}, {}}));
+        for (const plan_project& project : one.projects)
+            if (project.is_planned) parts.push_back(project_sheet(in, plan, project, told.strategy.now));
     }
     return parts;
+}
+
+std::vector<strategy_part> unselected_annex(const voice& in, const minutes& told, const strategy_plan& plan) {
+    std::vector<strategy_part> parts{{std::string(in(words::annex_unselected)), {}, {}, {}}};
+    const auto add_projects = [&](const plan_objective& of) {
+        for (const plan_project& one : of.projects)
+            if (!one.is_void && !one.is_planned) parts.push_back(project_sheet(in, plan, one, told.strategy.now));
+    };
+    std::ranges::for_each(plan.objectives, add_projects);
+    for (const plan_objective& one : plan.not_adopted) {
+        parts.push_back(subsection(not_adopted_part(in, plan, one, true)));
+        parts.back().table = {};
+        add_projects(one);
+    }
+    return parts.size() > 1 ? parts : std::vector<strategy_part>{};
 }
 
 }  // namespace sawt::exporting

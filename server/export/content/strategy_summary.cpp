@@ -1,9 +1,11 @@
-// The strategy's summary in sentences.
+// The strategy's summary: in sentences, and as one page.
 #include "server/export/content/sheet_text.hpp"
 #include "server/export/content/strategy_parts.hpp"
 #include "server/export/content/swot_analysis.hpp"
 #include "server/export/words.hpp"
 #include "server/export/content/participation_text.hpp"
+#include "server/export/content/strategy_content.hpp"
+#include "server/export/html.hpp"
 
 #include <algorithm>
 
@@ -45,23 +47,95 @@ std::vector<std::string> without_empty(std::vector<std::string> texts) {
     return texts;
 }
 
+std::string as_paragraph(std::vector<std::string> sentences) {
+    return joined(without_empty(std::move(sentences)), " ");
+}
+
+std::string attendance_text(const voice& in, const strategy_record& told) {
+    return told.held > 0 ? content::attendance_sentences(in, told.attendance, told.held) : "";
+}
+
+strategy_table key_figures(const voice& in, const strategy_record& told, const strategy_plan& plan) {
+    strategy_table table{{}, {}, {{}}, table_layout::key_figures};
+    const auto add = [&](std::string figure, word label) {
+        table.heads.push_back(std::move(figure));
+        table.rows.front().push_back(plain_cell(in(label)));
+    };
+    const auto objectives =
+        std::ranges::count_if(plan.objectives, [](const plan_objective& one) { return one.annulled.empty(); });
+    add(in.number(told.attendance.people), words::people_joined);
+    add(in.number(static_cast<std::uint64_t>(objectives)), words::plan_objectives);
+    if (const std::uint64_t projects = planned_projects(plan).size(); projects > 0)
+        add(in.number(projects), plan.has_chosen ? words::plan_selected : words::objective_projects);
+    const bool has_total = plan.cost && plan.projects_without_cost == 0;
+    table.widths.assign(table.heads.size(), has_total ? 20 : static_cast<int>(100 / table.heads.size()));
+    if (!has_total) return table;
+    add(cost_text(in, *plan.cost, plan.money), words::plan_cost);
+    table.widths.push_back(100 - 20 * static_cast<int>(table.widths.size()));
+    return table;
+}
+
+// An objective's first target takes the place of its support, which its chapter has. The projects are listed while
+// all fit on the page.
+strategy_part objectives_overview(const voice& in, const strategy_plan& plan) {
+    constexpr std::size_t lines_max = 16;
+    strategy_part part = subsection(adopted_priorities(in, plan));
+    const bool lists_projects = plan.objectives.size() + planned_projects(plan).size() <= lines_max;
+    const bool has_targets =
+        std::ranges::any_of(plan.objectives, [](const plan_objective& one) { return !one.details.indicators.empty(); });
+    if (has_targets) part.table.heads.back() = in(words::indicator_target);
+    for (std::size_t at = 0; at < plan.objectives.size(); ++at) {
+        const plan_objective& one = plan.objectives[at];
+        auto& row = part.table.rows[at];
+        std::vector<std::string> lines{row[1].beneath};
+        for (const plan_project& project : one.projects)
+            if (project.is_planned && lists_projects) lines.push_back(numbered_title(in, project));
+        row[1].beneath = joined(without_empty(std::move(lines)), "\n");
+        row[1].is_strong = true;
+        if (!has_targets) continue;
+        row[2] = {};
+        if (one.details.indicators.empty()) continue;
+        const plan_indicator& first = one.details.indicators.front();
+        const std::string target = target_text(in, first);
+        row[2] = lists_projects || target.empty() ? strategy_cell{first.name, target}
+                                                  : plain_cell(in(words::pair, isolated(first.name), target));
+    }
+    return part;
+}
+
 }  // namespace
 
+std::vector<strategy_part> summary_page(const voice& in, const strategy_record& told, const strategy_plan& plan) {
+    std::vector<strategy_part> parts{{std::string(in(words::document_summary)), {}, key_figures(in, told, plan), {}}};
+    parts.front().callout = vision_cell(in, plan);
+    if (const std::string period = period_text(in, plan.added.start, plan.added.end); !period.empty())
+        parts.front().paragraphs.push_back(in(words::pair, in(words::period), period));
+    if (told.omits_progress) parts.front().paragraphs.emplace_back(in(words::plan_as_adopted_is));
+    parts.push_back(objectives_overview(in, plan));
+    if (strategy_part part = funding_request_part(in, plan); !part.paragraphs.empty())
+        parts.push_back(subsection(std::move(part)));
+    parts.push_back(subsection({std::string(in(words::how_decided)),
+        without_empty(
+            {as_paragraph({attendance_text(in, told), voters_sentence(in, plan), projects_sentences(in, plan)}),
+                std::string(plan.added.has_content ? in(words::who_decided) : "")}),
+        {}, {}}));
+    return parts;
+}
+
 strategy_part written_summary(const voice& in, const strategy_record& told, const strategy_plan& plan) {
-    const auto paragraph = [](std::vector<std::string> sentences) {
-        return joined(without_empty(std::move(sentences)), " ");
-    };
-    const std::string attendance = told.held > 0 ? content::attendance_sentences(in, told.attendance, told.held) : "";
     const std::string total = plan.cost && !plan.has_chosen ? total_text(in, plan) : "";  // else their table has it
     return {std::string(in(words::document_summary)),
-        without_empty({paragraph({attendance, voters_sentence(in, plan), objectives_sentence(in, plan)}),
-            paragraph({projects_sentences(in, plan), total})}),
+        without_empty(
+            {as_paragraph({attendance_text(in, told), voters_sentence(in, plan), objectives_sentence(in, plan)}),
+                as_paragraph({projects_sentences(in, plan), total})}),
         {}, {}};
 }
 
 std::vector<std::string> summary_points(const voice& in, const strategy_plan& plan) {
-    return without_empty(
-        {voters_sentence(in, plan), objectives_sentence(in, plan), projects_sentences(in, plan), total_text(in, plan)});
+    const std::string vision = vision_cell(in, plan).text;
+    return without_empty({vision.empty() ? "" : in(words::pair, in(words::vision), isolated(vision)),
+        voters_sentence(in, plan), objectives_sentence(in, plan), projects_sentences(in, plan),
+        joined(funding_request_part(in, plan).paragraphs, " ")});
 }
 
 std::string question_text(const voice& in, const decision& of) {

@@ -12,7 +12,7 @@ namespace {
 using enum coverage;
 
 // By role, then by document.
-constexpr std::array<std::array<coverage, 4>, 11> coverage_by_role{{
+constexpr std::array<std::array<coverage, 4>, 14> coverage_by_role{{
     // minutes, strategy, combined, strategy slides
     {section, listed, listed, section},    // poll
     {section, omitted, omitted, omitted},  // aside
@@ -25,6 +25,9 @@ constexpr std::array<std::array<coverage, 4>, 11> coverage_by_role{{
     {section, listed, listed, section},    // projects: the plan shows what it selected
     {section, section, section, section},  // funding
     {section, listed, listed, section},    // reasons: the objectives quote them
+    {section, section, section, section},  // vision
+    {omitted, omitted, omitted, omitted},  // profile: the chapter on participants has its totals
+    {section, listed, listed, section},    // evaluation: that chapter has its chart
 }};
 
 // The plan does not show what a vote on projects selected if a budget has overruled it, or if it has no projects.
@@ -53,7 +56,8 @@ coverage coverage_of(const minutes& told, const decision& vote, document_kind do
 // The slides of a meeting without a strategy follow the day vote by vote.
 bool has_slide(const minutes& told, const decision& vote) {
     if (!has_final_result(vote)) return false;
-    if (default_document(told) == document_kind::minutes) return vote.role != item_role::swot;
+    if (default_document(told) == document_kind::minutes)
+        return vote.role != item_role::swot && vote.role != item_role::profile;
     return coverage_of(told, vote, document_kind::strategy_slides) == section;
 }
 

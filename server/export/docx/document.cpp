@@ -15,6 +15,9 @@ using namespace fmt::literals;
 
 namespace {
 
+// A longer paragraph need not stay on the page of what follows it.
+constexpr std::size_t kept_paragraph_bytes_max = 600;
+
 std::string field_mark(const std::string& type) { return "<w:r><w:fldChar w:fldCharType=\"" + type + "\"/></w:r>"; }
 
 std::string field_start(const std::string& code) {
@@ -27,14 +30,14 @@ std::string bookmark_of(std::size_t part) { return "_Toc" + std::to_string(1000 
 bool is_chapter(const strategy_part& part) { return part.level == 1 && !part.title.empty(); }
 
 std::string word_cover(const word_blocks& write, const strategy& of) {
-    std::string xml = write.paragraph(of.kind, {.style = "Subtitle", .space_before = 1500}) +
+    std::string xml = write.paragraph(of.kind, {.style = "Subtitle", .space_before = of.has_cover_page ? 1500 : 0}) +
         write.paragraph(of.title, {.style = "Title"}) + write.paragraph(of.held, {.style = "Subtitle"});
     for (const std::string& text : {of.sample, of.warning})
         if (!text.empty()) xml += write.paragraph(text, {.strong = true, .missing = true});
     return xml;
 }
 
-// A TOC field, so that the list follows the headings when they are edited.
+// Links with page references. Inside a TOC field, LibreOffice would not work the page numbers out.
 std::string word_contents(const voice& in, const word_blocks& write, const strategy& of) {
     std::vector<std::size_t> chapters;
     for (std::size_t i = 0; i < of.parts.size(); ++i)
@@ -44,11 +47,9 @@ std::string word_contents(const voice& in, const word_blocks& write, const strat
         const std::string& title = of.parts[i].title;
         xml += write.paragraph(title.find("\u2068") == std::string::npos ? isolated(title) : title,
             {.style = "TOC1",
-                .xml_before = (i == chapters.front() ? field_start(R"(TOC \o "1-1" \h \z)") : "") +
-                    "<w:hyperlink w:anchor=\"" + bookmark_of(i) + "\">",
+                .xml_before = "<w:hyperlink w:anchor=\"" + bookmark_of(i) + "\">",
                 .xml_after = "<w:r><w:tab/></w:r>" + field_start("PAGEREF " + bookmark_of(i) + " \\h") +
-                    "<w:r><w:t>·</w:t></w:r>" + field_mark("end") + "</w:hyperlink>" +
-                    (i == chapters.back() ? field_mark("end") : "")});
+                    "<w:r><w:t>·</w:t></w:r>" + field_mark("end") + "</w:hyperlink>"});
     }
     return xml;
 }
@@ -78,18 +79,26 @@ std::string chart_run(
 
 ooxml::package word_document(const voice& in, const strategy& of) {
     const std::string accent = document_accent(of.accent);
-    const word_blocks write(in.is_right_to_left(), in.is_wording_right_to_left(), accent);
+    const word_blocks portrait(in.is_right_to_left(), in.is_wording_right_to_left(), accent, word_text_width),
+        landscape(in.is_right_to_left(), in.is_wording_right_to_left(), accent, word_landscape_width);
     ooxml::package_writer files;
     ooxml::relationships links;
     std::size_t charts = 0;
-    std::string body = word_cover(write, of) + word_contents(in, write, of);
+    std::vector<word_section> sections{
+        {word_cover(portrait, of) + (of.has_cover_page ? word_contents(in, portrait, of) : "")}};
     for (std::size_t i = 0; i < of.parts.size(); ++i) {
         const strategy_part& part = of.parts[i];
+        if (part.is_landscape != sections.back().is_landscape) sections.push_back({"", part.is_landscape});
+        std::string& body = sections.back().body;
+        const word_blocks& write = part.is_landscape ? landscape : portrait;
         const bool is_continued = !part.table.rows.empty() || !part.charts.empty() || !part.points.empty() ||
             (i + 1 < of.parts.size() && of.parts[i + 1].title.empty());
         body += word_heading(write, part, i);
+        if (!part.callout.text.empty())
+            body += write.paragraph(part.callout.text, {.style = "Quote", .stays_with_next = true}) +
+                write.paragraph(part.callout.beneath, {.style = "QuoteNote"});
         for (const std::string& text : part.paragraphs)
-            body += write.paragraph(text, {.stays_with_next = is_continued});
+            body += write.paragraph(text, {.stays_with_next = is_continued && text.size() <= kept_paragraph_bytes_max});
         std::string totals;
         for (const status_total& one : part.totals) totals.append(totals.empty() ? "" : " · ").append(one.text);
         if (!totals.empty()) body += write.paragraph(totals, {.strong = true, .stays_with_next = true});
@@ -108,7 +117,7 @@ ooxml::package word_document(const voice& in, const strategy& of) {
                 {.style = "ListBullet", .stays_with_next = &point == part.points.data() && part.points.size() > 1});
         for (const std::string& note : part.notes) body += write.paragraph(note, {.style = "Small"});
     }
-    return framed_document(in, of, body, std::move(links), std::move(files));
+    return framed_document(in, of, sections, std::move(links), std::move(files));
 }
 
 }  // namespace sawt::exporting

@@ -1,7 +1,6 @@
 #include "server/export/docx/document_blocks.hpp"
 
 #include "server/export/accent.hpp"
-#include "server/export/docx/document_frame.hpp"
 #include "server/export/docx/document_runs.hpp"
 #include "server/export/html.hpp"
 
@@ -29,19 +28,20 @@ std::size_t text_bytes(std::string_view xml) {
     return bytes;
 }
 
-std::string word_cell(int percent, const std::string& content, const std::string& fill = "", std::size_t columns = 1) {
-    return fmt::format(R"(<w:tc><w:tcPr><w:tcW w:w="{width}" w:type="dxa"/>{span}{fill}</w:tcPr>{content}</w:tc>)",
-        "width"_a = word_text_width * percent / 100, "content"_a = content,
-        "span"_a = columns > 1 ? "<w:gridSpan w:val=\"" + std::to_string(columns) + "\"/>" : "",
-        "fill"_a = fill.empty() ? "" : R"(<w:shd w:val="clear" w:color="auto" w:fill=")" + fill + "\"/>");
-}
-
 std::string word_row(const std::string& cells, const std::string& properties = "") {
     return "<w:tr><w:trPr>" + std::string(text_bytes(cells) <= unbroken_row_bytes_max ? "<w:cantSplit/>" : "") +
         properties + "</w:trPr>" + cells + "</w:tr>";
 }
 
 }  // namespace
+
+std::string word_blocks::word_cell(
+    int percent, const std::string& content, const std::string& fill, std::size_t columns) const {
+    return fmt::format(R"(<w:tc><w:tcPr><w:tcW w:w="{width}" w:type="dxa"/>{span}{fill}</w:tcPr>{content}</w:tc>)",
+        "width"_a = text_width_ * percent / 100, "content"_a = content,
+        "span"_a = columns > 1 ? "<w:gridSpan w:val=\"" + std::to_string(columns) + "\"/>" : "",
+        "fill"_a = fill.empty() ? "" : R"(<w:shd w:val="clear" w:color="auto" w:fill=")" + fill + "\"/>");
+}
 
 std::string word_blocks::paragraph(const std::string& text, const paragraph_format& format) const {
     // A whole text of the other direction has a paragraph of that direction, but stays on the side where its column
@@ -85,16 +85,33 @@ std::string word_blocks::cell_content(const strategy_cell& of, paragraph_format 
     return xml;
 }
 
-std::string word_blocks::list_rows(const strategy_table& of) const {
-    const bool has_figures = of.layout == table_layout::figures;
-    const std::string shade = tinted(accent_, accent_background_share);
+// In a Gantt table, a year's heading covers its quarters.
+std::string word_blocks::head_row(const strategy_table& of) const {
+    std::string cells;
+    for (std::size_t i = 0, end = 0; i < of.heads.size(); i = end) {
+        int width = of.widths[i];
+        for (end = i + 1; of.layout == table_layout::gantt && end < of.heads.size() && of.heads[end].empty(); ++end)
+            width += of.widths[end];
+        const bool is_centred = of.layout == table_layout::figures && i > 0;
+        cells += word_cell(width,
+            paragraph(of.heads[i], {.style = "Small", .strong = true, .centred = is_centred, .stays_with_next = true}),
+            tinted(accent_, accent_background_share), end - i);
+    }
+    return word_row(cells, "<w:tblHeader/>");
+}
+
+std::string word_blocks::key_figure_rows(const strategy_table& of) const {
     std::string cells;
     for (std::size_t i = 0; i < of.heads.size(); ++i)
         cells += word_cell(of.widths[i],
-            paragraph(of.heads[i],
-                {.style = "Small", .strong = true, .centred = has_figures && i > 0, .stays_with_next = true}),
-            shade);
-    std::string xml = word_row(cells, "<w:tblHeader/>");
+            paragraph(of.heads[i], {.style = "KeyFigure"}) + paragraph(of.rows.front()[i].text, {.style = "Small"}));
+    return word_row(cells);
+}
+
+std::string word_blocks::list_rows(const strategy_table& of) const {
+    const bool has_figures = of.layout == table_layout::figures;
+    const std::string shade = tinted(accent_, accent_background_share);
+    std::string xml = head_row(of), cells;
     for (std::size_t at = 0; at < of.rows.size(); ++at) {
         const std::size_t left = of.rows.size() - at - 1;
         const bool is_total = of.layout == table_layout::list_with_total && left == 0;
@@ -102,9 +119,11 @@ std::string word_blocks::list_rows(const strategy_table& of) const {
         cells.clear();
         for (std::size_t i = 0; i < of.rows[at].size(); ++i) {
             const strategy_cell& cell = of.rows[at][i];
-            const std::string tint = cell.tint > 0 ? tinted(accent_, 0.45 * cell.tint) : "";
+            const std::string tint =
+                cell.tint > 0 ? tinted(accent_, (of.layout == table_layout::gantt ? 0.8 : 0.45) * cell.tint) : "";
             cells += word_cell(of.widths[i],
-                cell_content(cell, {.strong = is_total, .centred = has_figures && i > 0, .stays_with_next = stays}),
+                cell_content(cell,
+                    {.strong = is_total || cell.is_strong, .centred = has_figures && i > 0, .stays_with_next = stays}),
                 is_total ? shade : tint);
         }
         xml += word_row(cells);
@@ -144,6 +163,7 @@ std::string word_blocks::signature_rows(const strategy_table& of) const {
 std::string word_blocks::table(const strategy_table& of) const {
     if (of.layout == table_layout::signatures) return framed(of.widths, signature_rows(of));
     if (of.rows.empty()) return {};
+    if (of.layout == table_layout::key_figures) return framed(of.widths, key_figure_rows(of));
     return framed(of.widths, of.layout == table_layout::sheet ? sheet_rows(of) : list_rows(of));
 }
 
@@ -171,14 +191,14 @@ std::string word_blocks::board(const category_board& of) const {
 // Without a paragraph after it, a table would join the next one.
 std::string word_blocks::framed(const std::vector<int>& widths, const std::string& rows) const {
     std::string grid;
-    for (const int width : widths) grid += "<w:gridCol w:w=\"" + std::to_string(word_text_width * width / 100) + "\"/>";
+    for (const int width : widths) grid += "<w:gridCol w:w=\"" + std::to_string(text_width_ * width / 100) + "\"/>";
     return fmt::format(
                R"(<w:tbl><w:tblPr>{direction}<w:tblW w:w="{width}" w:type="dxa"/><w:tblInd w:w="0" w:type="dxa"/><w:tblBorders>)"
                R"(<w:top w:val="single" w:sz="8" w:color="{accent}"/><w:bottom w:val="single" w:sz="4" w:color="D8D2C6"/>)"
                R"(<w:insideH w:val="single" w:sz="4" w:color="D8D2C6"/></w:tblBorders><w:tblLayout w:type="fixed"/><w:tblCellMar>)"
                R"(<w:top w:w="50" w:type="dxa"/><w:left w:w="80" w:type="dxa"/><w:bottom w:w="50" w:type="dxa"/>)"
                R"(<w:right w:w="80" w:type="dxa"/></w:tblCellMar></w:tblPr><w:tblGrid>{grid}</w:tblGrid>{rows}</w:tbl>)",
-               "direction"_a = is_rtl_ ? "<w:bidiVisual/>" : "", "width"_a = word_text_width, "accent"_a = accent_,
+               "direction"_a = is_rtl_ ? "<w:bidiVisual/>" : "", "width"_a = text_width_, "accent"_a = accent_,
                "grid"_a = grid, "rows"_a = rows) +
         paragraph("", {.style = "Small"});
 }

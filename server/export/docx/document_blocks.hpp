@@ -22,8 +22,11 @@ struct paragraph_format {
 
 class word_blocks {
 public:
-    word_blocks(bool right_to_left, bool is_wording_right_to_left, std::string accent)
-        : is_rtl_(right_to_left), is_wording_rtl_(is_wording_right_to_left), accent_(std::move(accent)) {}
+    word_blocks(bool right_to_left, bool is_wording_right_to_left, std::string accent, int text_width)
+        : is_rtl_(right_to_left),
+          is_wording_rtl_(is_wording_right_to_left),
+          accent_(std::move(accent)),
+          text_width_(text_width) {}
 
     std::string paragraph(const std::string& text, const paragraph_format& format) const;
 
@@ -32,6 +35,10 @@ public:
     std::string board(const category_board& of) const;
 
 private:
+    std::string word_cell(
+        int percent, const std::string& content, const std::string& fill = "", std::size_t columns = 1) const;
+    std::string head_row(const strategy_table& of) const;
+    std::string key_figure_rows(const strategy_table& of) const;
     std::string list_rows(const strategy_table& of) const;
     std::string sheet_rows(const strategy_table& of) const;
     std::string signature_rows(const strategy_table& of) const;
@@ -40,6 +47,7 @@ private:
 
     bool is_rtl_, is_wording_rtl_;
     std::string accent_;
+    int text_width_;  // twentieths of a point
 };
 
 }  // namespace sawt::exporting

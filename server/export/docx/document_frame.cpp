@@ -49,6 +49,9 @@ std::string word_styles(const ooxml::script_settings& scripts, const std::string
         R"(<w:pBdr><w:bottom w:val="single" w:sz="12" w:space="6" w:color=")" + accent + "\"/></w:pBdr>";
     const std::string dots =
         R"(<w:tabs><w:tab w:val="right" w:leader="dot" w:pos=")" + std::to_string(word_text_width) + "\"/></w:tabs>";
+    const std::string callout = fmt::format(
+        R"(<w:pBdr><w:top {line}/><w:left {line}/><w:bottom {line}/><w:right {line}/></w:pBdr><w:shd w:val="clear" w:color="auto" w:fill="{accent}"/>)",
+        "line"_a = R"(w:val="single" w:sz="4" w:space="6" w:color=")" + accent + "\"", "accent"_a = accent);
     const std::vector<paragraph_style> styles{
         {"Title", "Title", 56, rule + R"(<w:spacing w:before="120" w:after="300"/>)", heading},
         {"Subtitle", "Subtitle", 28, R"(<w:spacing w:after="100"/>)", soft},
@@ -61,6 +64,13 @@ std::string word_styles(const ooxml::script_settings& scripts, const std::string
         {"ListBullet", "List Bullet", 20, R"(<w:numPr><w:numId w:val="1"/></w:numPr><w:spacing w:after="30"/>)"},
         {"Header", "header", 26, R"(<w:spacing w:before="200" w:after="0"/>)", "<w:b/><w:bCs/>"},
         {"Footer", "footer", 16, R"(<w:spacing w:after="0"/>)", soft},
+        {"Quote", "Quote", 28,
+            callout + R"(<w:spacing w:before="160" w:after="0"/><w:ind w:left="140" w:right="140"/>)",
+            R"(<w:b/><w:bCs/><w:color w:val="FFFFFF"/>)"},
+        {"QuoteNote", "Quote Note", 17, callout + R"(<w:spacing w:after="240"/><w:ind w:left="140" w:right="140"/>)",
+            R"(<w:color w:val="FFFFFF"/>)"},
+        {"KeyFigure", "Key Figure", 32, R"(<w:spacing w:after="0"/>)",
+            "<w:b/><w:bCs/><w:color w:val=\"" + accent + "\"/>"},
         {"TableText", "Table Text", 19, R"(<w:spacing w:after="0" w:line="240" w:lineRule="auto"/>)"},
         {"Small", "Small", 17, R"(<w:spacing w:after="0" w:line="240" w:lineRule="auto"/>)", soft}};
     const auto east_asian = [](const std::string& value) {
@@ -141,8 +151,8 @@ void add_cover_header(ooxml::package_writer& files, const strategy& of, bool rtl
 
 }  // namespace
 
-ooxml::package framed_document(const voice& in, const strategy& of, const std::string& body, ooxml::relationships links,
-    ooxml::package_writer files) {
+ooxml::package framed_document(const voice& in, const strategy& of, const std::vector<word_section>& sections,
+    ooxml::relationships links, ooxml::package_writer files) {
     const bool rtl = in.is_right_to_left();
     const auto add = [&](const std::string& kind, const std::string& name, const std::string& xml) {
         files.add("word/" + name, "wordprocessingml." + kind, xml);
@@ -154,13 +164,26 @@ ooxml::package framed_document(const voice& in, const strategy& of, const std::s
     add_cover_header(files, of, rtl);
     const std::string header = links.add("header", "header1.xml");
     const std::string footer = add("footer", "footer1.xml", page_footer(of, rtl));
-    const std::string section = fmt::format(
-        R"(<w:sectPr><w:headerReference w:type="first" r:id="{header}"/><w:footerReference w:type="default" r:id="{footer}"/>)"
-        R"(<w:pgSz w:w="11906" w:h="16838"/><w:pgMar w:top="1134" w:right="1134" w:bottom="1134" w:left="1134")"
-        R"( w:header="850" w:footer="567" w:gutter="0"/><w:titlePg/>{direction}</w:sectPr>)",
-        "header"_a = header, "footer"_a = footer, "direction"_a = rtl ? "<w:bidi/>" : "");
+    std::string body;
+    for (const word_section& one : sections) {
+        const bool is_first = &one == &sections.front();
+        const std::string properties =
+            fmt::format(R"(<w:sectPr>{header}<w:footerReference w:type="default" r:id="{footer}"/>)"
+                        R"(<w:pgSz {size}/><w:pgMar w:top="1134" w:right="1134" w:bottom="1134" w:left="1134")"
+                        R"( w:header="850" w:footer="567" w:gutter="0"/>{title_page}{direction}</w:sectPr>)",
+                "header"_a = is_first ? R"(<w:headerReference w:type="first" r:id=")" + header + "\"/>" : "",
+                "footer"_a = footer,
+                "size"_a =
+                    one.is_landscape ? R"(w:w="16838" w:h="11906" w:orient="landscape")" : R"(w:w="11906" w:h="16838")",
+                "title_page"_a = is_first ? "<w:titlePg/>" : "", "direction"_a = rtl ? "<w:bidi/>" : "");
+        // All sections but the last end in a paragraph, which must be too low to begin a page.
+        body += one.body +
+            (&one == &sections.back() ? properties
+                                      : R"(<w:p><w:pPr><w:spacing w:after="0" w:line="20" w:lineRule="exact"/>)" +
+                        properties + "</w:pPr></w:p>");
+    }
     files.add("word/document.xml", "wordprocessingml.document.main",
-        word_part("document", "<w:body>" + body + section + "</w:body>"), links);
+        word_part("document", "<w:body>" + body + "</w:body>"), links);
     return std::move(files).finish("word/document.xml", of.title, in.language());
 }
 

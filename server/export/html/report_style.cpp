@@ -74,6 +74,7 @@ thead .num{white-space:normal}
 .remark{margin-block-start:4px;font-weight:600;font-size:12.5px}
 .strategy-part{break-inside:auto}
 .strategy{table-layout:fixed}
+blockquote{margin:12px 0;padding:14px 18px;border-radius:10px;background:var(--act);color:#fff;font-size:1.25em;font-weight:700;overflow-wrap:anywhere;print-color-adjust:exact}blockquote small{display:block;color:inherit;font-size:.65em;font-weight:400}
 .cards>p{font-size:1.15em;font-weight:700}
 @media screen{.cards table,.cards tbody,.cards .strategy td,.cards .strategy tbody th{display:block;width:auto;border:0;padding:2px 0}.cards thead,.cards .strategy td:first-child{display:none}.cards .strategy tr{display:block;margin-block:12px;padding:12px 16px;border:2px solid var(--act);border-radius:10px;font-size:16px}.cards .strategy tbody th{font-size:19px}.cards td[data-head]::before{content:attr(data-head) var(--colon);color:var(--soft)}}
 h1,h2,h3,p,li,.strategy td,.strategy th,.outcomes tbody th{overflow-wrap:anywhere}

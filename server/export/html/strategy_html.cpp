@@ -11,18 +11,28 @@ std::string said_html(const std::string& text) {
     return text.find("\u2068") == std::string::npos ? bdi(without_directions(text)) : prose(text);
 }
 
+std::string lines_html(const std::string& text) {
+    std::string html;
+    for (std::size_t start = 0, end = 0; end != std::string::npos; start = end + 1) {
+        end = text.find('\n', start);
+        html += (start > 0 ? "<br>" : "") + said_html(text.substr(start, end - start));
+    }
+    return html;
+}
+
 std::string status_label(std::string_view status, const std::string& html) {
     return "<span data-status=\"" + std::string(status) + "\">" + html + "</span>";
 }
 
 std::string cell_html(const strategy_cell& cell) {
-    std::string html = struck_if(cell.struck, said_html(cell.text));
+    std::string html = struck_if(cell.struck, lines_html(cell.text));
+    if (cell.is_strong) html = "<b>" + html + "</b>";
     if (!cell.status.empty())
         html = status_label(cell.status, html);
     else if (cell.missing)
         html = "<span class=\"missing\">" + html + "</span>";
     if (!cell.note.empty()) html += "<small data-untranslated>" + escaped(cell.note) + "</small>";
-    return html + (cell.beneath.empty() ? "" : "<small>" + said_html(cell.beneath) + "</small>");
+    return html + (cell.beneath.empty() ? "" : "<small>" + lines_html(cell.beneath) + "</small>");
 }
 
 // Overdue projects are also counted under their status, so they have no segment of the bar.
@@ -60,6 +70,44 @@ std::string table_html(const strategy_table& table) {
     return html + "</tbody></table>";
 }
 
+// The tables of the Word file, for its preview.
+std::string document_table_html(const strategy_table& table) {
+    if (table.rows.empty()) return {};
+    std::string html = "<table><tr>";
+    for (const std::string& head : table.heads) html += "<th>" + escaped(head) + "</th>";
+    for (const auto& row : table.rows) {
+        html += "</tr><tr>";
+        for (const strategy_cell& cell : row) {
+            const std::size_t span = &cell == &row.back() ? table.widths.size() + 1 - row.size() : 1;
+            const bool is_bar = table.layout == table_layout::gantt && cell.tint > 0;
+            const bool is_title = table.layout == table_layout::sheet && &row == &table.rows.front();
+            html += "<td colspan=\"" + std::to_string(span) + "\" class=\"" +
+                (is_bar            ? "period"
+                        : is_title ? "title"
+                                   : "") +
+                "\">" + cell_html(cell) + "</td>";
+        }
+    }
+    return html + "</tr></table>";
+}
+
+std::string list_html(const std::vector<std::string>& points) {
+    std::string html;
+    for (const std::string& point : points) html += "<li>" + prose(point) + "</li>";
+    return html.empty() ? "" : "<ul>" + html + "</ul>";
+}
+
+std::string part_html(const strategy_part& part, const std::string& table) {
+    const std::string heading = part.level == 1 ? "h2>" : "h3>";
+    std::string html = std::string("<section class=\"strategy-part") + (part.as_cards ? " cards" : "") + "\">";
+    if (!part.title.empty()) html += "<" + heading + prose(part.title) + "</" + heading;
+    if (!part.callout.text.empty()) html += "<blockquote>" + cell_html(part.callout) + "</blockquote>";
+    for (const std::string& text : part.paragraphs) html += "<p>" + prose(text) + "</p>";
+    html += totals_html(part.totals) + table + list_html(part.points);
+    for (const std::string& note : part.notes) html += "<p class=\"soft\">" + prose(note) + "</p>";
+    return html + "</section>";
+}
+
 // With `logo_url`, logos and fonts come from the server.
 report plan_page_html(const voice& in, const strategy& of, std::string_view font_faces, const std::string& logo_url) {
     std::string body = "<header>" + host_html(of.host, of.logo, logos_html(of.logos, logo_url));
@@ -79,19 +127,29 @@ report plan_page_html(const voice& in, const strategy& of, std::string_view font
 
 std::string strategy_html(const strategy& of) {
     std::string html;
-    for (const strategy_part& part : of.parts) {
-        html += std::string("<section class=\"strategy-part") + (part.as_cards ? " cards" : "") + "\"><h2>" +
-            prose(part.title) + "</h2>";
-        for (const std::string& text : part.paragraphs) html += "<p>" + prose(text) + "</p>";
-        html += totals_html(part.totals) + table_html(part.table);
-        if (!part.points.empty()) {
-            html += "<ul>";
-            for (const std::string& point : part.points) html += "<li>" + prose(point) + "</li>";
-            html += "</ul>";
-        }
-        html += "</section>";
-    }
+    for (const strategy_part& part : of.parts) html += part_html(part, table_html(part.table));
     return html;
+}
+
+report document_preview(const voice& in, const strategy& of, std::string_view font_faces) {
+    constexpr std::string_view style =
+        "main{max-width:1100px}table{margin-block:8px}td,th{vertical-align:top;text-align:start}td small{display:block}"
+        ".period{background:var(--act)}.title{background:var(--act-soft);font-weight:700}";
+    std::string body = "<header><p class=\"kind\">" + escaped(of.kind) + "</p><h1>" + bdi(of.title) + "</h1></header>";
+    for (strategy_part part : of.parts) {
+        std::string tables = document_table_html(part.table);
+        for (const category_board::field& field : part.board.fields) {
+            std::vector<std::string> cards;
+            for (const auto& card : field.cards) cards.push_back(isolated(card.text));
+            tables += "<h4>" + bdi(field.name) + "</h4>" + list_html(cards);
+        }
+        if (part.table.layout == table_layout::signatures) tables = signatures_html(part.table.heads);
+        part.as_cards = false;
+        body += part_html(part, tables);
+    }
+    return whole_page(in, of.title,
+        std::string(font_faces) + std::string(report_style) + std::string(style) + accent_style(of.accent),
+        "data:", body);
 }
 
 report strategy_page(const voice& in, const strategy& of, std::string_view font_faces) {

@@ -18,4 +18,7 @@ report strategy_page(const voice& in, const strategy& of, std::string_view font_
 // The same as a file that needs no server. `font_faces` and the logos hold their files.
 report strategy_file(const voice& in, const strategy& of, std::string_view font_faces);
 
+// The Word file's text and tables as a page, without its charts.
+report document_preview(const voice& in, const strategy& of, std::string_view font_faces);
+
 }  // namespace sawt::exporting

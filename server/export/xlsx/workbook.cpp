@@ -4,6 +4,7 @@
 #include "server/export/words.hpp"
 #include "server/export/xlsx/ballot_rows.hpp"
 #include "server/export/xlsx/workbook_inside.hpp"
+#include "server/export/content/strategy.hpp"
 
 #include <algorithm>
 #include <filesystem>
@@ -151,6 +152,9 @@ boost::system::result<workbook_frame> workbook::finish(std::span<const std::uint
     inside_->write_questions();
     inside_->write_timeline();
     inside_->write_chart_data();
+    const strategy_plan plan = translated(inside_->in, inside_->told.strategy.plan);
+    inside_->write_framework(plan);
+    inside_->write_funding(plan);
     const lxw_error failed = workbook_close(std::exchange(inside_->book, nullptr));
     if (failed != LXW_NO_ERROR) return make_error_code(boost::system::errc::io_error);
     auto file = platform::file::adopt(inside_->path);

@@ -63,7 +63,7 @@ struct workbook::inside {
     void write_decisions();
     void write_results();
     lxw_row_t write_block(lxw_worksheet* on, lxw_row_t row, const exporting::decision& one, const sheet_table& block);
-    // Returns how many rows the chart covers. Its values go to the last sheet, which write_chart_data adds.
+    // Returns how many rows the chart covers. Its values go to the sheet that write_chart_data adds.
     lxw_row_t add_chart(lxw_worksheet* on, lxw_row_t row, lxw_col_t column, const exporting::decision& one);
     void write_chart_data();
     void write_plan();
@@ -71,6 +71,10 @@ struct workbook::inside {
     void write_agenda();
     void write_questions();
     void write_timeline();
+    // With a row of headings, each with its width.
+    lxw_worksheet* list_sheet(exporting::word name, std::initializer_list<std::pair<exporting::word, int>> columns);
+    void write_framework(const strategy_plan& plan);
+    void write_funding(const strategy_plan& plan);
     void write_progress(lxw_worksheet* on, lxw_row_t row, lxw_col_t column, const plan_project& project);
     void write_ballot_sheet(std::size_t index, std::uint32_t last_row);
 };

@@ -14,6 +14,7 @@
 
 #include <algorithm>
 #include <set>
+#include <limits>
 
 namespace sawt {
 
@@ -128,6 +129,7 @@ public:
         const std::vector<held_vote> votes = priority_votes(of_, admits_);
         if (!votes.empty()) describe(votes.front());
         for (const held_vote& vote : votes) add_adopted(vote);
+        add_vision();
         add_themes();
         add_funded_priorities();
         for_each_priority(plan_, [&](plan_objective& priority) {
@@ -162,6 +164,18 @@ private:
         plan_.counts_points = traits_of(vote.it->plan.method)->unit == "points";
         plan_.is_weighted = !vote.it->plan.weighting.weights.empty();
         plan_.equal = explain(of_.plan(), vote.it->plan, vote.counted).equal;
+    }
+
+    void add_vision() {
+        for (const auto& it : of_.items()) {
+            const bool is_vision = it->plan.role == item_role::vision && !it->plan.runoff_of;
+            const auto vote = is_vision ? held(of_, *it, admits_) : std::nullopt;
+            if (!vote || vote->decided.options.size() != 1) continue;
+            for (std::uint32_t at = 0; at < it->plan.options.size(); ++at)
+                if (vote->decided.adopts(it->plan.options[at].id))
+                    plan_.vision = plan_vision{
+                        it->plan.id, it->plan.options[at].text, supporters(*vote, at), vote->round->ballots_told()};
+        }
     }
 
     void add_adopted(const held_vote& vote) {
@@ -408,9 +422,10 @@ bool is_overdue(const plan_project& project, std::string_view today) {
 
 strategy_plan plan_of(const workshop& of, const round_filter& admits) { return planner(of, admits).make(); }
 
-strategy_plan plan_of(const workshop& of) { return plan_of(of, {}); }
+strategy_plan plan_of(const workshop& of) { return with_content(plan_of(of, {}), of.plan_content()); }
 
 strategy_plan without_progress(strategy_plan plan) {
+    plan = as_of(std::move(plan), "", std::numeric_limits<utc_seconds>::max());
     plan.is_tracked = false;
     plan.dropped_projects = 0;
     plan.remaining_cost.reset();

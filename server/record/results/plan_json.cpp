@@ -83,6 +83,7 @@ json to_json(const strategy_plan& plan, bool with_names) {
     json told{
         {"ballots", plan.ballots}, {"voters", plan.voters}, {"objectives", json::array()}, {"open", json::array()}};
     if (!plan.item.empty()) told.update({{"item", plan.item}, {"round", plan.round}, {"check", plan.check}});
+    if (plan.vision) told["vision"] = to_json(plan.vision->text);
     if (!plan.money.empty()) told["money"] = plan.money;
     if (plan.cost) told["cost"] = band_json(*plan.cost);
     if (plan.projects_without_cost > 0) told["uncosted"] = plan.projects_without_cost;

@@ -125,6 +125,7 @@ private:
             project.edit_base = edit->second.entry;
             project.timeline = edit->second.timeline;
             project.spent = edit->second.spent;
+            project.spending = edit->second.spending;
             if (!edit->second.hidden_answers.contains("by") && edit->second.adopted_by != project.by)
                 project.adopted_by = edit->second.adopted_by;
             project.original = original_answers(edit->second, written, shown);

@@ -16,7 +16,7 @@ void read_role(const node& from, item& vote) {
     const auto given = from.maybe("role");
     if (!given) return legacy::assume_motion(vote);
     std::vector<std::string_view> names;
-    for (std::uint8_t i = 0; i <= static_cast<std::uint8_t>(item_role::reasons); ++i)
+    for (std::uint8_t i = 0; i <= static_cast<std::uint8_t>(item_role::evaluation); ++i)
         names.push_back(to_text(static_cast<item_role>(i)));
     const item_role role = role_named(given->one_of(names)).value_or(item_role::poll);
     if (const std::string_view mismatch = role_mismatch(vote, role); !mismatch.empty())

@@ -100,7 +100,10 @@ std::optional<refusal> check_progress(const workshop& state, const item_state& i
 }
 
 void apply_progress(project_edit& edit, const nlohmann::json& set, entry_number entry, utc_seconds at) {
-    if (set.contains("spent")) edit.spent = amount_spent(set["spent"]);
+    if (set.contains("spent")) {
+        edit.spent = amount_spent(set["spent"]);
+        edit.spending.push_back({at, edit.spent});
+    }
     std::vector<project_update>& timeline = edit.timeline;
     const auto news = set.find("news");
     const bool has_new_text = news != set.end() && news->is_string();

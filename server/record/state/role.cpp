@@ -16,8 +16,8 @@ namespace sawt {
 
 namespace {
 
-constexpr std::array<std::string_view, 11> role_names{"poll", "aside", "swot", "volunteers", "motion", "decision",
-    "election", "priorities", "projects", "funding", "reasons"};
+constexpr std::array<std::string_view, 14> role_names{"poll", "aside", "swot", "volunteers", "motion", "decision",
+    "election", "priorities", "projects", "funding", "reasons", "vision", "profile", "evaluation"};
 
 bool has_swot_categories(const item& vote) {
     constexpr std::array<std::string_view, 4> quadrants{"strengths", "weaknesses", "opportunities", "threats"};
@@ -59,6 +59,7 @@ std::string_view role_mismatch(const item& vote, item_role role) {
         !is_by_tables(vote) && !asks_for_number(vote) && (!vote.options.empty() || awaits_options(vote));
     switch (role) {
         case item_role::poll:
+        case item_role::evaluation:
         case item_role::aside: return decides(vote) ? needs_poll : "";
         case item_role::swot:
             return has_swot_categories(vote) ? ""
@@ -69,6 +70,12 @@ std::string_view role_mismatch(const item& vote, item_role role) {
         case item_role::election: return decides(vote) ? "" : needs_decision;
         case item_role::funding:
             return !is_budget(vote) ? "needs a budget method" : decides(vote) ? "" : needs_decision;
+        case item_role::profile:
+            if (vote.method != "plurality" || vote.ballots != secrecy::secret) return "needs a secret single choice";
+            return decides(vote) ? needs_poll : "";
+        case item_role::vision:
+            if (!decides(vote)) return needs_decision;
+            break;
         case item_role::volunteers:
         case item_role::priorities:
         case item_role::projects: break;

@@ -378,6 +378,7 @@ void workshop::take_deed(const act& done, const moment& at, applied& into) {
         case deed::reset: apply_reset(done, at.number, into); break;
         case deed::update: apply_update(done, *it); break;
         case deed::role: apply_role(done, *it, into); break;
+        case deed::plan: apply_plan_command(done, at.number, plan_content_); break;
         case deed::move: take_move(done); break;
         case deed::annul:
         case deed::restore: {

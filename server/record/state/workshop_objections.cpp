@@ -430,6 +430,7 @@ std::optional<refusal> workshop::objection_to(const act& done) const {
                 return refusal{reason::bad_agenda, "", problem->path + " " + problem->problem};
             return std::nullopt;
         }
+        case deed::plan: return check_plan_command(done, plan_content_);
         case deed::role: return check_role_command(done, it->plan);
         case deed::update: return check_update(done, *it, *this);
         case deed::remove: return objection_to_change(*it);

@@ -9,6 +9,7 @@ import { SAMPLE_PARTICIPANTS, sampleBallot, sampleGroup, topicOf } from '../../.
 import { StrategyDay } from '../../plan/strategy_day.mjs';
 import { readJson } from '../../support/http.mjs';
 import { from } from './parts.mjs';
+import { samplePlan } from './sample_plan.mjs';
 
 export const BUILT_IN_LOG = 'server/assets/finished_sample.jsonl';
 
@@ -90,6 +91,10 @@ export async function hold(t) {
     translationsOf(text),
   ]);
   await desk.act('agenda', { what: { translations: Object.fromEntries(ideas) } });
+  const { objectives } = await readJson(day.running, 'strategy'),
+    added = samplePlan(objectives, new Date().getFullYear() + 1);
+  await desk.act('plan', { base: 0, set: { ...added.set, 'strategy:published': 'on' } });
+  await desk.act('agenda', { what: { translations: added.translations } });
   await desk.act('archive');
   return day;
 }

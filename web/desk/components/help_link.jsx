@@ -9,6 +9,7 @@ const GUIDES = {
   prepare: ['editing', 'editing.ar'],
   present: ['facilitating', 'facilitating.ar'],
   results: ['exports', 'running-a-workshop.ar#after-the-workshop'],
+  plan: ['strategy', 'strategy.ar'],
 };
 
 /** @param {{topic: keyof typeof GUIDES}} props */

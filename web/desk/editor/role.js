@@ -17,7 +17,7 @@ export function rolesFor(method, purpose) {
     return ['poll', 'aside', ...(hasOptions(kind) ? ['volunteers', 'projects', 'priorities'] : [])];
   if (!hasOptions(kind)) return ['decision'];
   const usual = method === 'dots' ? ['priorities', 'decision'] : ['decision', 'priorities'];
-  return [...usual, 'election', 'projects', ...(hasCosts(kind) ? ['funding'] : [])];
+  return [...usual, 'election', 'vision', 'projects', ...(hasCosts(kind) ? ['funding'] : [])];
 }
 
 /**
@@ -29,6 +29,9 @@ export function fittingRole(method, purpose, wanted, categories = []) {
   const ids = categories.map(({ id }) => id).sort(),
     roles = rolesFor(method, purpose);
   if (ids.join() === QUADRANTS) return 'swot';
+  // The ready-made polls have these.
+  if (purpose === 'poll' && (wanted === 'evaluation' || (wanted === 'profile' && method === 'plurality')))
+    return wanted;
   return roles.find((role) => role === wanted) ?? roles[0];
 }
 

@@ -5,11 +5,13 @@ import { itemsInOrder } from '../../shared/store.js';
 import { ITEMS_MAX, agendaRows } from '../deck/decks.js';
 import { suffixFor, withIds } from '../editor/ids.js';
 import { definitionOf } from '../editor/item_definition.js';
+import { withWordLanguages } from '../editor/word_languages.js';
 import { reasonsDefinition, takesReasons } from '../reasons/request.js';
 import { QUESTIONS_MAX, isSurvey, surveyQuestions } from '../survey/survey.js';
 import { QUARTERS } from '../../shared/quarters.js';
 import { QUESTIONS, build } from './item_draft.js';
 import { newQuestion } from './paste_options.js';
+import { readyMadeItems } from './ready_made.js';
 import { isLocked } from './undo.js';
 
 const OFFER_MS = 8000;
@@ -57,6 +59,21 @@ export function addReasons(desk) {
     end = order.indexOf(desk.editor.selected() ?? '') + 1,
     vote = [...order.slice(0, end).reverse(), ...order.slice(end)].find((id) => takesReasons(items[id])) ?? '';
   add(desk, reasonsDefinition({ vote }, workshop?.languages ?? []));
+}
+
+/** After the selected item. @param {Desk} desk @param {Parameters<typeof readyMadeItems>[0]} name */
+export async function addReadyMade(desk, name) {
+  if (!hasRoom(desk, 'vote')) return;
+  const languages = desk.state.workshop?.languages ?? [],
+    items = readyMadeItems(name, languages, () => newId('vote')).map((item) => withWordLanguages(item, languages)),
+    order = desk.editor.order(),
+    before = order.slice(0, order.indexOf(desk.editor.selected() ?? '') + 1 || order.length);
+  const commands = items.map((what, at) => ({
+    do: /** @type {const} */ ('add'),
+    what,
+    follows: [...before, ...items.slice(0, at).map(({ id }) => id)],
+  }));
+  if (await perform(desk, commands)) editItem(desk, desk.state.items[items[0].id]);
 }
 
 /** @param {Desk} desk @param {'slide' | 'swot' | 'questions'} [type] */

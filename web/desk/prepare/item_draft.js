@@ -276,6 +276,7 @@ function voteFields(draft, wrong) {
     is_secret = value.secrecy === 'secret',
     batch = is_secret || (is_number && value.batch === 1) ? undefined : value.batch;
   if (is_secret && isWeighted({ params }, [])) wrong.push({ at: 'secrecy', key: 'secret_no_weights' });
+  if (!is_secret && value.role === 'profile') wrong.push({ at: 'secrecy', key: 'strategy_profile_secret' });
   if (batch !== 1) wrong.push(...checkRange('batch', batch, BATCH_SIZES));
   return {
     method,

@@ -12,8 +12,9 @@ import { openPasteAgenda } from '../paste/agenda_dialog.jsx';
 import { isSurvey } from '../survey/survey.js';
 import { outdatedLanguages } from '../translations/outdated.js';
 import { Cached } from './cached.jsx';
-import { addReasons, addSlide, addVote, moveRow, rowsOf } from './commands.js';
+import { addReadyMade, addReasons, addSlide, addVote, moveRow, rowsOf } from './commands.js';
 import { COMMON_TYPES, KindIcon, kindName, typeName, typeOf } from './kinds.jsx';
+import { READY_MADE } from './ready_made.js';
 import { useReorder } from './use_reorder.js';
 
 /** @typedef {import('../state/context.js').Desk} Desk */
@@ -49,6 +50,18 @@ export function AddButtons({ prefix = '' }) {
       <Disclosure act={`${prefix}more-methods`} label={i18n.t('more_methods')}>
         <div class="add-kinds">
           {METHODS.filter((method) => method !== 'sheets' && !COMMON_TYPES.includes(method)).map(vote)}
+        </div>
+      </Disclosure>
+      <Disclosure act={`${prefix}ready-made`} label={i18n.t('strategy_ready_made')}>
+        <div class="add-kinds">
+          {READY_MADE.filter((name) => is_live || name !== 'vision').map((name) =>
+            button(
+              `add-${name}`,
+              { vision: OPEN_ANSWERS, profile: 'choice', evaluation: 'scores' }[name],
+              i18n.t(`strategy_ready_${name}`),
+              () => addReadyMade(desk, name),
+            ),
+          )}
         </div>
       </Disclosure>
       <hr />

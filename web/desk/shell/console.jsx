@@ -3,6 +3,7 @@
 import { Button } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { LanguageSelect, Status } from '../components/text.jsx';
+import { Plan } from '../plan/plan.jsx';
 import { Prepare } from '../prepare/prepare.jsx';
 import { Present } from '../present/present.jsx';
 import { Results } from '../results/results.jsx';
@@ -11,7 +12,7 @@ import { Banners } from './banners.jsx';
 import { Header } from './header.jsx';
 import { Notices } from './notices.jsx';
 
-const VIEWS = { prepare: Prepare, present: Present, results: Results };
+const VIEWS = { prepare: Prepare, present: Present, results: Results, plan: Plan };
 
 /** @param {{view: 'connecting' | 'cockpit' | 'ended'}} props */
 export function Console({ view }) {

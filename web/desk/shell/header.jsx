@@ -1,4 +1,4 @@
-// The workshop's title, the three modes, and the tools of the current one.
+// The workshop's title, the modes, and the tools of the current one.
 
 import { useMemo } from 'preact/hooks';
 import { nearby } from '../../shared/page_keys.js';
@@ -14,7 +14,7 @@ import { SaveStatus, UndoButtons } from '../prepare/prepare.jsx';
 import { createAdminApi, openWorkshop } from '../start/admin_api.js';
 import { savedHome } from '../start/home.js';
 import { openTranslations } from '../translations/table.jsx';
-import { MODES, switchMode } from './mode.js';
+import { modesOf, switchMode } from './mode.js';
 
 /** A shorter loss of the connection is not worth a message. */
 const LOST_MS = 3000;
@@ -59,7 +59,7 @@ export function Header() {
         label={t('modes')}
         act="mode-"
         labelOf={(name) => t(`mode_${name}`)}
-        values={MODES}
+        values={modesOf(desk)}
         value={ui.mode}
         onChange={(mode) => switchMode(desk, mode)}
       />

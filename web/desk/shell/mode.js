@@ -1,9 +1,23 @@
 // The console's mode is part of its address, so that a reload keeps it.
 
+import { isByTables } from '../../shared/projects.js';
+import { roleOf } from '../../shared/purpose.js';
+import { itemsInOrder } from '../../shared/store.js';
+
 /** @typedef {import('../state/ui.js').Ui['mode']} Mode */
 
 /** @type {Mode[]} */
-export const MODES = ['prepare', 'present', 'results'];
+const MODES = ['prepare', 'present', 'results', 'plan'];
+
+/** Plan is offered once there may be objectives. @param {Desk} desk */
+export function modesOf({ state, ui }) {
+  const has_objectives = itemsInOrder(state).some((item) =>
+    isByTables(item)
+      ? item.status !== 'waiting' || item.round > 1
+      : ['priorities', 'funding'].includes(roleOf(item) ?? '') && item.stands !== undefined,
+  );
+  return MODES.filter((mode) => mode !== 'plan' || has_objectives || ui.mode === mode);
+}
 
 export const firstMode = () =>
   MODES.find((mode) => mode === new URLSearchParams(location.search).get('mode')) ?? 'present';

@@ -53,6 +53,7 @@ import { fetchWith, linkPrefix, unveiled } from '../../shared/shown_key.js';
  */
 
 const STATUS_WITHIN_MS = 5000;
+const PLAN_WITHIN_MS = 20_000;
 
 export class ApiError extends Error {
   /** @param {string} message @param {string} [reason] the server's stable reason; empty if it did not answer */
@@ -160,6 +161,21 @@ export function createAdminApi(i18n, admin_key) {
       list: async (code) => (await read(code ? `/workshops/${code}/projects` : '/projects')).workshops,
       /** @param {string} code @param {object} command the members of a `project` command */
       update: (code, command) => post(`/workshops/${code}/projects`, command),
+    },
+    strategy: {
+      /** @param {string} code @returns {Promise<import('../plan/outline.js').Outline>} */
+      read: async (code) =>
+        (await call(admin_key, `/workshops/${code}/strategy`, undefined, AbortSignal.timeout(PLAN_WITHIN_MS))).json(),
+      /** @param {string} code @param {{base: number, set: Record<string, string>}} command @returns {Promise<{entry: number}>} */
+      update: async (code, command) =>
+        (
+          await call(
+            admin_key,
+            `/workshops/${code}/strategy`,
+            JSON.stringify(command),
+            AbortSignal.timeout(PLAN_WITHIN_MS),
+          )
+        ).json(),
     },
     watchLinks: {
       /** @param {string} code @returns {Promise<import('../access/watch_dialog.jsx').WatchLinks>} */

@@ -10,7 +10,7 @@ import { itemsInOrder, tallyOf } from '../../shared/store.js';
 /** @typedef {import('../../shared/wire.js').Round} Round */
 /**
  * @typedef {object} Ui
- * @property {'prepare'|'present'|'results'} mode
+ * @property {'prepare'|'present'|'results'|'plan'} mode
  * @property {string | null} selected an item one looks ahead or back to; null follows the stage
  * @property {string | null} sent an item that is on its way to the stage: the middle is there before the room
  * @property {number | null} round that is looked at; null: the one that stands, or the current one while it goes on

@@ -13,6 +13,7 @@ import { ErrorText, Note, Status } from '../components/text.jsx';
 import { STATUSES, statusText } from '../projects/progress.js';
 import { ProjectRow } from './project_row.jsx';
 import { filterRows, rowsOf, titleOf, totalsOf } from './project_rows.js';
+import { Targets } from './targets.jsx';
 import { createUpdater } from './updates.js';
 import { downloadWorkbook } from './workbook.js';
 
@@ -144,6 +145,9 @@ export function ProjectsPage({ api, only, workspaces, place, onChooseWorkshop, a
           label={t('start_show_more', { count: rows.length - count })}
           run={() => setCount(count + 4 * PAGE_ROWS)}
         />
+      )}
+      {workshops.length === 1 && every_row.length > 0 && (
+        <Targets key={workshops[0].code} api={api} workshop={workshops[0]} access={accessTo?.(workshops[0].code)} />
       )}
     </section>
   );

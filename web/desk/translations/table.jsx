@@ -11,9 +11,10 @@ import { FileButton } from '../components/file_button.jsx';
 import { joinFacts } from '../components/format.js';
 import { TableHead } from '../components/table.jsx';
 import { ErrorText, UserText } from '../components/text.jsx';
+import { printedTexts, valuesOf } from '../plan/outline.js';
 import { isLocked } from '../prepare/undo.js';
 import { fetchQuestions } from '../questions/question_list.js';
-import { callApi } from '../start/admin_api.js';
+import { callApi, createAdminApi } from '../start/admin_api.js';
 import { commandsFor, problemOf } from './edits.js';
 import { lacks, printedRows } from './printed.js';
 import { openSheet, saveSheet } from './sheet_dialog.jsx';
@@ -30,7 +31,8 @@ export function openTranslations(desk, start = {}) {
 /** @param {Desk} desk @returns {Promise<import('./printed.js').Written>} */
 async function fetchWritten({ i18n, code, key }) {
   const { tallies } = await (await callApi(i18n, key, `/workshops/${code}/comparison.json`)).json();
-  return { tallies, questions: await fetchQuestions(i18n, { code, key }) };
+  const { fields } = await createAdminApi(i18n, key).strategy.read(code);
+  return { tallies, questions: await fetchQuestions(i18n, { code, key }), plan: printedTexts(valuesOf(fields)) };
 }
 
 /** @param {Start} props */

@@ -1,0 +1,84 @@
+// What the organisers add to the plan that the room decided: background, indicators, dates, funding and risks. The
+// command `plan` sets it field by field, and it changes no count or check code. docs/websocket-protocol.md lists the
+// fields. Pure functions; safe on any thread.
+#pragma once
+
+#include <sawt/entry.hpp>
+#include <sawt/rational.hpp>
+#include <sawt/refusal.hpp>
+
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace sawt {
+
+// In characters.
+inline constexpr std::size_t plan_line_max = 200, plan_sentence_max = 400, plan_text_max = 8000,
+                             plan_paragraph_max = 1300;
+inline constexpr std::size_t plan_rows_max = 10;  // indicators of one target, and its sources of funding
+inline constexpr std::size_t plan_fields_max = 20000;
+
+struct plan_field {
+    std::string value;       // "" once it is cleared
+    entry_number entry = 0;  // that set it last
+};
+
+// By key, which is "TARGET:FIELD", as in "objective/priorities/lab:indicator/1/name".
+using plan_fields = std::map<std::string, plan_field, std::less<>>;
+
+std::optional<refusal> check_plan_command(const act& command, const plan_fields& fields);
+void apply_plan_command(const act& command, entry_number entry, plan_fields& fields);
+
+struct indicator_reading {
+    std::string month;  // "2028-03"
+    rational value;
+};
+
+// The id of a project's indicator that is named by the working group's answer unless the organisers rename it.
+inline constexpr std::string_view first_indicator_id = "0";
+
+// Its dates are years or months. A milestone has a target date and no numbers.
+struct plan_indicator {
+    std::string id;
+    std::string name{}, unit{}, source{}, baseline_date{}, target_date{};
+    std::optional<rational> baseline{}, target{};
+    std::vector<indicator_reading> readings{};  // oldest first
+
+    // How far the latest reading has come from the baseline (0) to the target (1), whichever is higher.
+    std::optional<rational> progress() const;
+};
+
+struct funding_source {
+    std::string id;
+    std::string name{};
+    rational amount{};
+    bool is_committed = false;  // otherwise requested
+};
+
+// Of the vision, an objective or a project.
+struct plan_details {
+    std::string description{}, risks{};
+    std::string start{};  // of a project: a month
+    std::vector<plan_indicator> indicators{};
+    std::vector<funding_source> funding{};
+};
+
+struct strategy_details {
+    bool has_content = false;  // anywhere in the plan
+    bool is_published = false;
+    std::string vision{}, background{}, governance{};
+    std::string start{}, end{};  // years or months
+    plan_details goal{};
+    std::map<std::string, bool, std::less<>> chapters{};  // those that were turned on or off
+    std::vector<std::string> slides{};                    // the ids of those whose text the background quotes
+
+    bool includes(std::string_view chapter, bool by_default = true) const;
+};
+
+plan_details details_of(const plan_fields& fields, std::string_view target);
+strategy_details strategy_details_of(const plan_fields& fields);
+
+}  // namespace sawt

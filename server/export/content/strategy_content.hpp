@@ -1,0 +1,67 @@
+// The parts of the strategy that have what the organisers added. All take the plan in the voice's language, and leave
+// out what is empty. Pure.
+#pragma once
+
+#include "server/export/content/strategy.hpp"
+
+#include <string>
+#include <vector>
+
+namespace sawt::exporting {
+
+// Texts, in added_text.cpp.
+
+// Translates the organisers' texts paragraph by paragraph, and names the indicators that working groups gave.
+void translate_added(const voice& in, strategy_plan& plan);
+
+// Paragraphs and lists under a heading, which may be "". Nothing for an empty text.
+std::vector<strategy_part> prose_parts(std::string title, int level, const std::string& text);
+
+// The one that the room chose, or else the organisers', with a note that says which. Its text is "" if there is none.
+strategy_cell vision_cell(const voice& in, const strategy_plan& plan);
+
+// "March 2028" or "2028".
+std::string month_or_year_text(const voice& in, std::string_view date);
+
+// "April 2027 to March 2028", or as much of it as is known.
+std::string period_text(const voice& in, std::string_view start, std::string_view end);
+
+// Indicators, in indicator_tables.cpp.
+
+// "From 2 to 30 by 2029", as far as that is known.
+std::string target_text(const voice& in, const plan_indicator& of);
+
+strategy_table indicator_table(const voice& in, const std::vector<plan_indicator>& all);
+
+// The goal, an objective or a project, as a row of the logical framework.
+struct framework_result {
+    std::string level;  // "Output 1.2"
+    std::string text;
+    const plan_details* details;
+    bool is_project = false;
+};
+
+// They point into `plan`.
+std::vector<framework_result> framework_results(const voice& in, const strategy_plan& plan);
+
+strategy_part framework_part(const voice& in, const strategy_plan& plan);
+
+// Each indicator that has a number, from its baseline to its target.
+strategy_part targets_part(const voice& in, const strategy_plan& plan);
+
+// Money, in funding_tables.cpp.
+
+bool has_funding(const strategy_plan& plan);
+strategy_part budget_part(const voice& in, const strategy_plan& plan);
+strategy_part funding_sources_part(const voice& in, const strategy_plan& plan);
+
+// What is committed and still needed, and a point for each source that is asked.
+strategy_part funding_request_part(const voice& in, const strategy_plan& plan);
+
+// Time, in work_plan.cpp. Without `has_bars`, it is a plain list.
+strategy_part work_plan_part(const voice& in, const strategy_plan& plan, bool has_bars);
+
+// For the plan page, the report and the slides, which have only plain tables. Empty without added content.
+std::vector<strategy_part> added_tables(const voice& in, const strategy_plan& plan);
+
+}  // namespace sawt::exporting

@@ -1,0 +1,126 @@
+// The fields of the plan, which save themselves.
+
+import { useState } from 'preact/hooks';
+import { ButtonRow } from '../components/button.jsx';
+import { useDesk } from '../components/context.js';
+import { Checkbox, TextField } from '../components/fields.jsx';
+import { newRowId, usePlan } from './context.js';
+import { keysUnder } from './outline.js';
+import { readTyped, understood } from './typed_value.js';
+
+const ROWS = { sentence: 2, text: 5 };
+const EXAMPLES = { month: '2027-03', date: '2029' };
+
+/** @param {{at: string, label: string, type?: import('./typed_value.js').FieldType, hint?: string, placeholder?: string}} props `at` is the field's key */
+export function PlanField({ at, label, type = 'line', hint, placeholder }) {
+  const { t, i18n } = useDesk(),
+    { store, outline } = usePlan();
+  // Saving tidies the text, which must not move the caret.
+  const [last, setLast] = useState({ typed: '', value: /** @type {string | undefined} */ (undefined) });
+  const draft = store.draftAt(at),
+    saved = outline.fields[at]?.value ?? '',
+    other = store.conflictAt(at),
+    is_worded = type === 'line' || type in ROWS;
+  /** @param {string} typed */
+  function onChange(typed) {
+    const reading = readTyped(i18n, type, typed, outline);
+    setLast({ typed, value: 'value' in reading ? reading.value : undefined });
+    store.type(at, typed, reading);
+  }
+  const limit = type === 'text' && t('strategy_text_hint', { most: outline.limits.text });
+  return (
+    <div class="stack gap-1" data-plan-field={at}>
+      <TextField
+        {...{ label, onChange }}
+        name={`plan-${at.split(/[:/]/u).pop()}`}
+        rows={ROWS[/** @type {'text'} */ (type)]}
+        dir={is_worded ? 'auto' : 'ltr'}
+        placeholder={placeholder ?? EXAMPLES[/** @type {'date'} */ (type)]}
+        hint={[hint, limit, understood(i18n, type, draft ? (draft.value ?? '') : saved)].filter(Boolean).join(' ')}
+        error={draft?.problem}
+        value={draft?.typed ?? (last.value === saved ? last.typed : saved)}
+        onBlur={() => store.is_saving() && store.flush()}
+      />
+      {other !== undefined && (
+        <div class="warning stack gap-1" role="alert" data-part="conflict">
+          <p>{t(other === '' ? 'strategy_conflict_cleared' : 'strategy_conflict')}</p>
+          <p class="plan-quote" dir="auto">
+            {other}
+          </p>
+          <ButtonRow
+            list={[
+              { act: 'keep-mine', label: t('strategy_keep_mine'), run: () => store.resolve(at, true) },
+              { act: 'keep-theirs', label: t('strategy_keep_theirs'), run: () => store.resolve(at, false) },
+            ]}
+          />
+        </div>
+      )}
+    </div>
+  );
+}
+
+/** @param {{at: string, label: Children, hint?: string, is_default?: boolean}} props */
+export function PlanSwitch({ at, label, hint, is_default = false }) {
+  const { store, values } = usePlan();
+  return (
+    <Checkbox
+      {...{ label, hint }}
+      data-plan-field={at}
+      checked={values[at] ? values[at] === 'on' : is_default}
+      onChange={(is_on) => store.set({ [at]: is_on ? 'on' : 'off' })}
+    />
+  );
+}
+
+/**
+ * A list of indicators or sources. A new row is in the plan once something is typed into it.
+ * @param {{list: string, ids: string[], name: 'indicator' | 'funding', children: (row: string) => Children}} props
+ */
+export function Rows({ list, ids, name, children }) {
+  const { t } = useDesk(),
+    { store, outline, values } = usePlan();
+  const [opened, setOpened] = useState(/** @type {string[]} */ ([])),
+    [removing, setRemoving] = useState('');
+  const shown = [...new Set([...ids, ...opened])].sort();
+  /** The first press only asks, unless the row is empty. @param {string} id */
+  function remove(id) {
+    const keys = keysUnder(values, `${list}/${id}/`);
+    if (keys.length > 0 && removing !== id) return setRemoving(id);
+    setRemoving('');
+    setOpened(opened.filter((other) => other !== id));
+    return store.set(Object.fromEntries(keys.map((key) => [key, ''])));
+  }
+  return (
+    <>
+      {shown.map((id) => (
+        <div
+          key={id}
+          class="card plan-row stack"
+          data-row={name}
+          onInput={() => setOpened([...new Set([...opened, id])])}
+        >
+          {children(`${list}/${id}`)}
+          <ButtonRow
+            list={[
+              (opened.includes(id) || keysUnder(values, `${list}/${id}/`).length > 0) && {
+                act: `remove-${name}`,
+                label: t(removing === id ? 'strategy_remove_sure' : 'strategy_remove'),
+                tone: removing === id ? 'danger' : 'quiet',
+                run: () => remove(id),
+              },
+            ]}
+          />
+        </div>
+      ))}
+      {shown.length < outline.limits.rows ? (
+        <ButtonRow
+          list={[
+            { act: `add-${name}`, label: t(`strategy_add_${name}`), run: () => setOpened([...opened, newRowId()]) },
+          ]}
+        />
+      ) : (
+        <p class="small soft">{t('strategy_rows_full', { most: outline.limits.rows })}</p>
+      )}
+    </>
+  );
+}

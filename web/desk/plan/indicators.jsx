@@ -1,0 +1,104 @@
+// The indicators of the vision, an objective or a project.
+
+import { isNumberQuestion } from '../../shared/histogram.js';
+import { decimal } from '../../shared/numbers.js';
+import { standingRound } from '../../shared/result.js';
+import { itemsInOrder, tallyOf } from '../../shared/store.js';
+import { useDesk } from '../components/context.js';
+import { Select } from '../components/fields.jsx';
+import { usePlan } from './context.js';
+import { PlanField, Rows } from './fields.jsx';
+import { FIRST_INDICATOR, indicatorIds } from './outline.js';
+
+/** The medians and totals of the closed number questions. @param {State} state */
+const roomFigures = (state) =>
+  itemsInOrder(state)
+    .filter((item) => isNumberQuestion(item) && item.status === 'closed')
+    .flatMap((item) => {
+      const { stats, decision } = /** @type {any} */ (tallyOf(state, item.id, standingRound(item))?.result) ?? {},
+        figures = decision?.is === 'opinion' ? stats?.[item.options?.[0].id ?? ''] : undefined;
+      return ['median', 'total'].flatMap((name) =>
+        figures?.[name] === undefined ? [] : [{ item, name, value: decimal(figures[name]) }],
+      );
+    });
+
+/** @param {{row: string}} props */
+function BaselineFromRoom({ row }) {
+  const { t, i18n, state } = useDesk(),
+    { store, outline } = usePlan(),
+    figures = roomFigures(state);
+  if (figures.length === 0) return null;
+  /** @param {string} at */
+  function take(at) {
+    const { item, name, value } = figures[Number(at)],
+      inLine = (/** @type {string} */ text) =>
+        [...text.replace(/\p{Cf}/gu, '').replace(/\s+/gu, ' ')].slice(0, outline.limits.line).join('');
+    return store.set({
+      [`${row}/baseline`]: value,
+      [`${row}/unit`]: inLine(i18n.pick(item.options?.[0].text).text),
+      [`${row}/source`]: inLine(t(`strategy_source_${name}`, { title: i18n.pick(item.title).text })),
+    });
+  }
+  return (
+    <Select
+      class="input"
+      data-field="baseline-from-room"
+      aria-label={t('strategy_from_room')}
+      commands
+      value=""
+      options={[
+        ['', t('strategy_from_room')],
+        ...figures.map(
+          ({ item, name, value }, at) =>
+            /** @type {[string, string]} */ ([
+              String(at),
+              t(`strategy_figure_${name}`, { value: Number(value), title: i18n.pick(item.title).text }),
+            ]),
+        ),
+      ]}
+      onChange={(at) => at !== '' && take(at)}
+    />
+  );
+}
+
+/** @param {{owner: {target: string, sign?: T}}} props */
+export function Indicators({ owner }) {
+  const { t, i18n } = useDesk(),
+    { values } = usePlan();
+  return (
+    <section class="stack">
+      <h3>{t('strategy_indicators')}</h3>
+      <Rows name="indicator" list={`${owner.target}:indicator`} ids={indicatorIds(values, owner)}>
+        {(row) => {
+          const given = row.endsWith(`/${FIRST_INDICATOR}`) ? i18n.pick(owner.sign).text : '';
+          return (
+            <>
+              <PlanField
+                at={`${row}/name`}
+                label={t('strategy_indicator')}
+                placeholder={given}
+                hint={given && !values[`${row}/name`] ? t('strategy_given_name') : ''}
+              />
+              <div class="plan-grid">
+                <PlanField at={`${row}/baseline`} type="number" label={t('strategy_baseline')} />
+                <PlanField
+                  at={`${row}/baseline_date`}
+                  type="date"
+                  label={t('strategy_baseline_date')}
+                  placeholder="2026"
+                />
+                <PlanField at={`${row}/target`} type="number" label={t('strategy_target')} />
+                <PlanField at={`${row}/target_date`} type="date" label={t('strategy_target_date')} />
+              </div>
+              {!values[`${row}/baseline`] && <BaselineFromRoom row={row} />}
+              <div class="plan-grid">
+                <PlanField at={`${row}/unit`} label={t('field_unit')} />
+                <PlanField at={`${row}/source`} label={t('strategy_source')} />
+              </div>
+            </>
+          );
+        }}
+      </Rows>
+    </section>
+  );
+}

@@ -1,0 +1,124 @@
+// Beside the plan: what is missing, the preview and the download.
+
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { createDownloads } from '../../records/downloads.js';
+import { showInFrame } from '../../records/print_report.js';
+import { wordingNote } from '../../records/wording_note.js';
+import { languageName } from '../../shared/language_choice.js';
+import { inDigits } from '../../shared/numbers.js';
+import { Button } from '../components/button.jsx';
+import { useDesk } from '../components/context.js';
+import { Dialog, showDialog } from '../components/dialog.jsx';
+import { SelectField } from '../components/fields.jsx';
+import { Note } from '../components/text.jsx';
+import { lacks, planRows, printedRows } from '../translations/printed.js';
+import { openTranslations } from '../translations/table.jsx';
+import { usePlan } from './context.js';
+import { FundingSummary } from './funding.jsx';
+import { gapsOf } from './gaps.js';
+import { printedTexts } from './outline.js';
+
+/** @param {{html: string}} props */
+function PreviewDialog({ html }) {
+  const { t } = useDesk(),
+    place = useRef(/** @type {HTMLDivElement | null} */ (null));
+  useLayoutEffect(() => {
+    const frame = Object.assign(document.createElement('iframe'), { className: 'plan-preview', title: t('preview') });
+    if (place.current) void showInFrame(frame, html, place.current);
+  }, [html, t]);
+  return (
+    <Dialog name="strategy-preview" title={t('preview')} wide footer={<Note text={t('strategy_preview_about')} />}>
+      <div class="fills-dialog" ref={place} />
+    </Dialog>
+  );
+}
+
+/** @param {{onOpen: (target: string) => void}} props */
+function Gaps({ onOpen }) {
+  const { t, i18n } = useDesk(),
+    { outline, values } = usePlan(),
+    gaps = gapsOf(outline, values);
+  return (
+    <>
+      <Note text={t(gaps.length > 0 ? 'strategy_gaps_about' : 'strategy_no_gaps')} />
+      <ul class="plan-gaps">
+        {gaps.map(({ name, sections }) => (
+          <li key={name} data-gap={name}>
+            {t(`strategy_gap_${name}`)}{' '}
+            {sections.map(({ target, number }) => (
+              <button key={target} type="button" data-act="open-gap" onClick={() => onOpen(target)}>
+                {number ? inDigits(number, i18n.digits) : t('strategy_open')}
+              </button>
+            ))}
+          </li>
+        ))}
+      </ul>
+    </>
+  );
+}
+
+/** @param {{onOpen: (target: string) => void}} props */
+export function SendPanel({ onOpen }) {
+  const desk = useDesk(),
+    { t, i18n, state } = desk,
+    { store, outline, values } = usePlan(),
+    languages = state.workshop?.languages ?? [];
+  const [chosen, setChosen] = useState(''),
+    [is_busy, setBusy] = useState(false);
+  const lang = [chosen, i18n.lang].find((one) => languages.includes(one)) ?? languages[0],
+    rows = [...printedRows(state), ...planRows(state, printedTexts(values))],
+    untranslated = rows.filter((row) => row.path !== 'speaker_note' && !row.is_copy && lacks(row, lang)).length;
+
+  /** @param {(downloads: ReturnType<typeof createDownloads>) => Promise<string>} task says what went wrong */
+  async function whenSaved(task) {
+    setBusy(true);
+    await store.flush();
+    const is_unsaved = store.is_saving() || store.stuck().length > 0,
+      problem = is_unsaved ? t('strategy_save_first') : await task(createDownloads(desk));
+    setBusy(false);
+    if (problem) desk.notices.refuse(problem);
+  }
+  const preview = () =>
+    whenSaved(async ({ load }) => {
+      const file = await load(`strategy.html?lang=${lang}`);
+      if (typeof file === 'string') return file;
+      const html = await file.text();
+      showDialog(desk, () => <PreviewDialog html={html} />);
+      return '';
+    });
+  return (
+    <section class="plan-send stack" aria-labelledby="plan-send">
+      <h2 id="plan-send" class="side-title">
+        {t('strategy_before_sending')}
+      </h2>
+      <SelectField
+        name="document-language"
+        label={t('file_language')}
+        hint={t('strategy_more_languages')}
+        value={lang}
+        options={languages.map((one) => [one, languageName(one)])}
+        onChange={setChosen}
+      />
+      <Note text={wordingNote(i18n, languages, lang)} />
+      {languages.length > 1 && (
+        <Button
+          act="plan-translations"
+          label={t('translations')}
+          detail={untranslated > 0 ? t('strategy_untranslated', { count: untranslated }) : undefined}
+          run={() => store.flush().then(() => openTranslations(desk, untranslated > 0 ? { only_missing: [lang] } : {}))}
+        />
+      )}
+      <Button act="preview-strategy" label={t('preview')} off={is_busy} run={preview} />
+      <Button
+        act="download-strategy"
+        label={t('strategy_download')}
+        icon="save"
+        tone="act"
+        off={is_busy}
+        run={() => whenSaved(({ save }) => save('plan', state, undefined, { lang }))}
+      />
+      <FundingSummary of={outline} />
+      <Gaps onOpen={onOpen} />
+    </section>
+  );
+}

@@ -1,0 +1,51 @@
+// Items that a strategy for a funder often needs. Pure.
+
+import { words } from '#words/ready_made';
+import { catalogueOf } from '../../shared/languages.js';
+
+export const READY_MADE = /** @type {const} */ (['vision', 'profile', 'evaluation']);
+
+/**
+ * @param {typeof READY_MADE[number]} name @param {readonly string[]} languages of the workshop @param {() => string} newId
+ * @returns {Definition[]}
+ */
+export function readyMadeItems(name, languages, newId) {
+  /** @param {string} key @param {number} [at] in a list */
+  const text = (key, at = 0) =>
+    Object.fromEntries(
+      languages.map((lang) => [lang, String((words[catalogueOf(lang)] ?? words.en)[key]).split('|')[at]]),
+    );
+  const optionsOf = (/** @type {string} */ key) =>
+    String(words.en[key])
+      .split('|')
+      .map((_, at) => ({ id: String(at + 1), text: text(key, at) }));
+  /** @param {string} title @param {string} method @param {object} more @returns {Definition} */
+  const vote = (title, method, more) => ({ id: newId(), kind: 'vote', title: text(title), method, ...more });
+  const secret = { decides: false, secrecy: 'secret', role: name };
+  if (name === 'evaluation')
+    return [
+      vote('ready_evaluation', 'agreement', {
+        ...secret,
+        options: optionsOf('ready_statements'),
+        params: { min: 1, max: 5, group_weights: {} },
+      }),
+    ];
+  if (name === 'profile')
+    return ['sex', 'age'].map((about) =>
+      vote(`ready_${about}`, 'plurality', {
+        ...secret,
+        options: optionsOf(`ready_${about}_options`),
+        params: { group_weights: {} },
+      }),
+    );
+  const sentences = vote('ready_vision_ideas', 'words', {
+    role: 'poll',
+    as: 'cards',
+    results: 'live',
+    params: { max_words: 1 },
+  });
+  return [
+    sentences,
+    vote('ready_vision', 'approval', { role: 'vision', decides: true, carries: sentences.id, options: [] }),
+  ];
+}
