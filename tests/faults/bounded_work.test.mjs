@@ -89,6 +89,10 @@ const routesOfWorkshop = {
     { item: 'few', option: 'a', set: { news: marks(BODY) } },
     { item: 'few', set: { spent: '9'.repeat(BODY) } },
   ],
+  strategy: [
+    { base: 0, set: { 'strategy:background': marks(BODY) } },
+    { base: 0, set: { [`strategy:${filler(BODY)}`]: '' } },
+  ],
   'watch-links': [{ label: marks(BODY) }, { label: 'Sample', item: marks(BODY) }],
   'watch-links/revoke': [{ token: marks(BODY) }],
   transfers: large,
@@ -96,6 +100,7 @@ const routesOfWorkshop = {
   unarchive: large,
   ...getOnly('attendance.xlsx', 'images/HASH', 'cards', 'results', 'round', 'checkpoint', 'proof', 'consistency'),
   ...getOnly('ballots', 'export-progress', 'log.jsonl', 'log.csv', 'log.xlsx', 'report.html', 'plan.docx'),
+  ...getOnly('strategy.html', 'progress.docx'),
   ...getOnly('minutes.docx', 'strategy.docx', 'slides.pptx', 'hand-over.zip', 'comparison.json', 'revealed'),
 };
 const otherRoutes = {

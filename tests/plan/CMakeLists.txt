@@ -4,7 +4,7 @@ if(SAWT_SANITIZE MATCHES thread)
 endif()
 
 find_program(NODE node REQUIRED)
-foreach(name attendance edited_content follow_up hostile_texts killed_tables languages logo next_step one_value open_answers
+foreach(name added_content attendance edited_content follow_up hostile_texts killed_tables languages logo next_step one_value open_answers
     plain_polls presenter_slides sample quorum_with_cards report_history roles runoff same_outcome schemas shared_sheet signed_strategy templates tie_break word_file)
   add_test(NAME plan_${name} COMMAND ${NODE} --test --test-reporter=spec ${CMAKE_CURRENT_SOURCE_DIR}/${name}.test.mjs)
   set_tests_properties(plan_${name} PROPERTIES TIMEOUT 300

@@ -98,6 +98,7 @@ test('every output shows the same corrected, hidden and annulled content, and ch
     }
   }
   assert.deepEqual(await codes(), before);
+  await day.desk.act('plan', { base: 0, set: { 'strategy:chapter/originals': 'on' } });
   const annex = (await wordFile(day))
     .filter(({ under }) => under.startsWith('Annex: original'))
     .map(({ text }) => text);
@@ -162,7 +163,8 @@ test('a bad or stale edit is refused with its cause, and a translation keeps the
     ['ar', written[1][0].what],
   ]) {
     assert.equal(projectsOf(item, resultIn(welcome, 'tables'), lang)[0].sheet.what, title);
-    assert.equal((await wordFile(day, lang)).filter(({ row, cell }) => row === 1 && cell === 1)[1].text, title);
+    const word = await wordFile(day, lang);
+    assert.equal(word[word.findIndex(({ text }) => text === '1.1') + 1].text, title);
   }
 });
 

@@ -141,7 +141,9 @@ test('the French plan marks what is not translated, and the Arabic plan keeps it
   assert.doesNotMatch(await planPage('ar'), /<small data-untranslated/);
 });
 
-test('the annex has every original value beside the present one', async () => {
+test('on request, an annex has every original value beside the present one', async () => {
+  assert.deepEqual(await wordTable('fr', 'texte original'), []);
+  await day.desk.act('plan', { base: 0, set: { 'strategy:chapter/originals': 'on' } });
   const rows = (await wordTable('fr', 'texte original')).map((row) => [row[0][0], row[2][0], row[3]?.[0]]),
     { what, lead, sign } = written[1][0];
   assert.deepEqual(

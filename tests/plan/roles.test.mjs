@@ -26,7 +26,7 @@ async function structureOf(day) {
     open: open.map(({ is }) => is),
     cost,
     covers,
-    chapters: (await wordFile(day, 'strategy')).match(/^# .*/gm),
+    chapters: (await wordFile(day, 'strategy')).match(/^# (?:\d+\.|.*)/gm),
   };
 }
 
@@ -103,8 +103,8 @@ test('a meeting has both minutes and a strategy, and `plan` keeps all of its dec
     ];
   for (const text of [minutes, plan]) assert.match(text, /# Elections[^]*Elected: Option x, Option y/);
   assert.doesNotMatch(strategy, /Option x/);
-  for (const text of [strategy, plan]) assert.match(text, /# Objectives and projects/);
-  assert.doesNotMatch(minutes, /# Objectives and projects/);
+  for (const text of [strategy, plan]) assert.match(text, /^# 1\. Option a$/m);
+  assert.doesNotMatch(minutes, /^#+ (?:Objectives|1\. Option a)$/m);
 });
 
 test('the console learns what was assumed, and a correction changes the documents but not the check code', async (t) => {
@@ -115,7 +115,7 @@ test('the console learns what was assumed, and a correction changes the document
   const seen = async () => (await Facilitator.open(day.running)).welcome.workshop.items[0],
     before = await seen();
   assert.deepEqual([before.role, before.assumed_role], [undefined, 'priorities']);
-  assert.match(await wordFile(day, 'plan'), /The strategy has 2 objectives/);
+  assert.match(await wordFile(day, 'plan'), /^Strategy$[^]*\| 2 \/ Objectives \|/m);
 
   for (const role of ['aside', 'funding', 'motion', 'chairman'])
     await assert.rejects(day.desk.act('role', { item: 'board', role }), /does not fit|role must/);

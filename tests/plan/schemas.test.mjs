@@ -6,6 +6,7 @@ import { spawnSync } from 'node:child_process';
 import { join, posix } from 'node:path';
 import { test } from 'node:test';
 
+import { fullPlan } from './full_plan.mjs';
 import { sampleDay } from './sample_day.mjs';
 import { unzipped } from './word_file.mjs';
 
@@ -27,7 +28,12 @@ const packagesOf = (archive, files = unzipped(archive)) => [
 test('the Office files are consistent packages of valid parts', async (t) => {
   const day = await sampleDay(t),
     packages = [];
-  for (const name of ['plan.docx?lang=fr', 'slides.pptx?lang=ar']) packages.push(...packagesOf(await day.file(name)));
+  const add = async (...names) => {
+    for (const name of names) packages.push(...packagesOf(await day.file(name)));
+  };
+  await add('plan.docx?lang=fr', 'slides.pptx?lang=ar');
+  await day.desk.act('plan', { base: 0, set: fullPlan(JSON.parse(await day.running.read('strategy')).objectives) });
+  await add('strategy.docx?lang=ar', 'progress.docx?lang=fr', 'slides.pptx?lang=fr');
 
   for (const files of packages)
     for (const [name, content] of files) {

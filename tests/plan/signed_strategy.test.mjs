@@ -43,7 +43,9 @@ test('the strategy of an eventful day', async (t) => {
 
   await t.test('every output has a summary, units, the runoff and whole ranges, and no lunch or prompt', async () => {
     for (const [name, text] of Object.entries(outputs)) {
-      assert.match(text, /30 people voted on the priorities\.(?: |",")The strategy has 3 objectives/u, name);
+      assert.match(text, /30 people voted on the priorities\./u, name);
+      if (name === 'word') assert.deepEqual(under('Summary').slice(0, 4), ['30', 'Participants', '3', 'Objectives']);
+      else assert.match(text, /The strategy has 3 objectives/u, name);
       assert.match(text, /40% of the points; 30 of 30 people gave it points/u, name);
       assert.match(text, RUNOFF, name);
       assert.match(text, /50,000 to 250,000 EUR/u, name);

@@ -47,6 +47,7 @@ export function paragraphsOf(xml) {
     else if (name === 'p' && !closes) now = { text: '', style: '' };
     else if (name === 'pStyle') now.style = /w:val="(\w+)"/.exec(attributes)?.[1] ?? '';
     else if (name === 't' && !closes) now.text += textOf(text);
+    else if (name === 'br' && !attributes.includes('page')) now.text += '\n';
     else if (name === 'p' && now.text !== '') {
       if (now.style.startsWith('Heading')) under = now.text;
       all.push({ ...now, under, ...(inTable ? place : {}) });

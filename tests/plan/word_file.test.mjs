@@ -126,7 +126,8 @@ function factsOf(plan, lang) {
     saysOnly(texts, ...facts) {
       const allowed = known(facts);
       for (const one of texts)
-        assert.ok(says(one.text ?? one, allowed), `${lang}: the log does not say "${one.text ?? one}"`);
+        for (const line of (one.text ?? one).split('\n'))
+          assert.ok(says(line, allowed), `${lang}: the log does not say "${line}"`);
     },
   };
 }
@@ -198,27 +199,37 @@ function documentHolds(files, plan, lang) {
 
   const priorities = plan.votes.find(({ id }) => id === 'priorities'),
     votes = plan.votes.map((vote) => [number(vote.number), log.vote(vote)]);
-  const summary = under(words.document_summary);
-  saysOnly(proseOf(summary), log.summary, log.total);
+  const has_objectives = plan.objectives.length > 0,
+    summary = under(words.document_summary);
+  if (has_objectives)
+    assert.deepEqual(
+      textsOf(summary.filter((_, at) => at % 2 === 0)).slice(0, plan.projects.length > 0 ? 3 : 2),
+      [plan.voters, plan.objectives.length, plan.projects.length].filter(Boolean).map(number),
+    );
+  saysOnly(has_objectives ? [...summary, ...under(words.how_decided)] : proseOf(summary), log.summary, log.total);
   // Beside decisions, the summary leaves polls out.
   const decisions = plan.votes.filter(({ method, decides = method !== 'words' }) => decides);
-  tableHolds(summary, plan.objectives.length > 0 ? [] : decisions.map((vote) => [number(vote.number), log.vote(vote)]));
+  if (!has_objectives)
+    tableHolds(
+      summary,
+      decisions.map((vote) => [number(vote.number), log.vote(vote)]),
+    );
   const objectives = under(words.plan_objectives),
-    selected = under(words.plan_selected);
+    isPlanned = ({ id }) => plan.projects.some((one) => one.id === id);
   tableHolds(
     objectives,
-    plan.objectives.map((one, at) => [number(at + 1), log.objective(one)]),
+    plan.objectives.map((one, at) => [
+      number(at + 1),
+      log.objective(one),
+      one.projects.filter(isPlanned).map((each) => [each.number, each.what]),
+    ]),
   );
-  tableHolds(
-    selected,
-    log.chosen.map((one) => [log.project(one), log.cost(one.cost)]),
-  );
-  saysOnly(proseOf([...objectives, ...selected]), log.total);
+  saysOnly(proseOf(objectives));
 
   const groups = (plan.agenda.groups ?? []).map(({ id, name }) => ({ name: pick(name), id }));
   const joined = (id) => plan.entries.filter(({ type, group }) => type === 'join' && group === id);
   tableHolds(
-    under(words.people_joined),
+    under(has_objectives ? words.annex_participants : words.people_joined),
     groups.length === 0
       ? []
       : [...groups.map(({ id, name }) => [name, number(joined(id).length)]), number(plan.voters)],
@@ -274,38 +285,49 @@ function documentHolds(files, plan, lang) {
 
   const headings = plan.objectives.map((one, at) => `${number(at + 1)}. ${pick(one.text)}`);
   plan.objectives.forEach((one, at) => {
-    const section = under(headings[at]),
-      prose = section.filter(({ row }) => row === undefined),
-      sheets = grouped(
-        section.filter(({ row }) => row !== undefined),
-        ({ table }) => table,
-      );
+    const prose = under(headings[at]);
     saysOnly(prose, log.objective(one));
     for (const idea of one.sources) assert.ok(textsOf(prose).join().includes(idea), idea);
+  });
+  const proposed = plan.objectives.flatMap(({ projects }) => projects),
+    planned = proposed.filter(isPlanned),
+    chapterOf = (paragraph) => all.slice(0, all.indexOf(paragraph)).findLast(({ style }) => style === 'Heading1').text;
+  for (const [heading, projects] of [
+    [words.objective_projects, planned],
+    [words.annex_unselected, proposed.filter((one) => !isPlanned(one))],
+  ]) {
+    const sheets = grouped(under(heading), ({ table }) => table);
     assert.deepEqual(
       sheets.map(([{ text }]) => text),
-      one.projects.map((each) => each.number),
+      projects.map((each) => each.number),
     );
-    one.projects.forEach((each, i) => {
+    projects.forEach((each, i) => {
+      if (isPlanned(each)) assert.equal(chapterOf(sheets[i][0]), headings[parseInt(each.number) - 1]);
       saysOnly(sheets[i], log.project(each), log.cost(each.cost));
       for (const fact of known(log.project(each)))
         assert.ok(textsOf(sheets[i]).join('\n').includes(fact), `${lang}: ${each.id} lacks "${fact}"`);
     });
-  });
+  }
 
   const ofProject = (one) => [
     headings[plan.objectives.findIndex(({ projects }) => projects.includes(one))],
     log.project(one),
     log.cost(one.cost),
   ];
-  const by_votes = [...plan.projects].sort((a, b) => b.votes - a.votes),
-    dueOf = ({ by = '' }) => `${by}~`,
-    budget = under(words.document_budget);
+  const budget = under(words.document_budget);
   tableHolds(
-    under(words.report_timeline),
-    by_votes.sort((a, b) => Number(dueOf(a) > dueOf(b)) - Number(dueOf(a) < dueOf(b))).map(ofProject),
+    under(words.work_plan),
+    planned.map((one) => [ofProject(one), '◆']),
   );
-  tableHolds(under(words.document_framework), plan.projects.map(ofProject));
+  tableHolds(
+    under(words.document_framework),
+    planned.some(({ sign }) => sign)
+      ? plan.objectives.flatMap((one, at) => [
+          [number(at + 1), pick(one.text)],
+          ...one.projects.filter(isPlanned).map(log.project),
+        ])
+      : [],
+  );
   tableHolds(
     budget,
     plan.projects.length > 0

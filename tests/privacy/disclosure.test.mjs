@@ -40,6 +40,7 @@ const CASES = [
     parts: ['reasons'],
     saves_file: true,
   },
+  { secrets: ['plan drafts'], audiences: [...ROOM, ...LINKS.filter((link) => link !== 'viewer')], parts: ['drafts'] },
   { secrets: ['unrevealed projects'], audiences: ['public', 'voter', 'tablet', ...LINKS], parts: ['projects'] },
   {
     secrets: ['unrevealed ballots', 'pending questions', 'hidden answers', 'names'],

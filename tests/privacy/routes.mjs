@@ -50,6 +50,7 @@ const NEVER_SUCCEED = {
   connection_test: 'does not exist with a public URL',
   change_keys: 'would lock the audiences out, and answers {}',
   replace_agenda: 'is refused once someone has joined',
+  update_strategy: 'answers only with a receipt; the day runs the same command on a socket',
   update_project: 'needs projects, which the cases for staff do not have, and answers only with a receipt',
 };
 

@@ -8,7 +8,7 @@ import { hashOf, imageOf, jpeg } from '../images/jpeg.mjs';
 /** @typedef {import('./world.mjs').World} World */
 /**
  * @typedef {'card on a phone'|'card on the tablet'|'name behind a ballot'|'unrevealed ballots'|'unrevealed projects'|'secret ballots'
- *   |'pending questions'|'hidden answers'|'speaker notes'|'names'|'authors of reasons'} Secret
+ *   |'pending questions'|'hidden answers'|'speaker notes'|'names'|'authors of reasons'|'plan drafts'} Secret
  */
 
 /** In every text that differs. It survives the normalisation of written responses. */
@@ -103,6 +103,7 @@ export class WorkshopDay {
       projects: () => this.#writeProjects(),
       questions: () => this.#askQuestions(),
       note: () => this.#editNote(),
+      drafts: () => this.#draftPlan(),
     };
     for (const name of this.#shuffled(only ?? Object.keys(parts))) {
       await parts[name]();
@@ -417,6 +418,15 @@ export class WorkshopDay {
     await this.#must({ do: 'show', item: 'slide' }); // so that the vote is a past item
     await this.#pry('priorities', 1);
     await this.twins.glance();
+  }
+
+  async #draftPlan() {
+    const fields = ['vision', 'background', 'risks', 'indicator/1/name'];
+    await this.#must((world) => ({
+      do: 'plan',
+      base: 0,
+      set: Object.fromEntries(fields.map((name) => [`strategy:${name}`, this.#text('plan drafts', world, name)])),
+    }));
   }
 
   async #editNote() {

@@ -11,6 +11,7 @@ import { Records } from '../room/people.mjs';
 import { backToConsole, savesRow } from '../room/projects.mjs';
 import { reportSkip } from '../room/skipped_checks.mjs';
 import { bytes } from '../room/taken_home.mjs';
+import { completeStrategy, recordMeasurement } from './completing.mjs';
 import { correctRole, enterHeadCount } from './recorded_facts.mjs';
 import { keepsSettings } from './settings.mjs';
 import { checkStrategy } from './strategy_model.mjs';
@@ -21,7 +22,9 @@ import { translateEverything } from './translating.mjs';
 const NEWS = 'وصلت ثلاثة عروض أسعار';
 
 /** @param {Workshop} workshop */
-async function recordProgress({ desk, screens, model }) {
+async function recordProgress(workshop) {
+  const { desk, screens, model } = workshop;
+  model.added_to_plan = await completeStrategy(workshop);
   await desk.click('.agenda [data-act="track-plan"]');
   await desk.click('[data-project] [data-act="project-progress"] >> nth=0');
   await desk.click('[data-act="status-in-progress"]');
@@ -30,6 +33,7 @@ async function recordProgress({ desk, screens, model }) {
   await screens.lookAt('projects page', desk.page, 'form');
   await savesRow(desk);
   await screens.lookAt('projects page', desk.page, 'saved');
+  if (model.added_to_plan.length > 0) await recordMeasurement(workshop);
   await backToConsole(desk);
   model.written.add(NEWS);
   await screens.look('progress recorded', { projector: 1 });
@@ -188,7 +192,7 @@ async function checkExports(workshop, page) {
 
   const word = unzipped((await bytes(running, `plan.docx?lang=${lang}`)).body).get('word/document.xml');
   const paragraphs = paragraphsOf(String(word)).map(({ text, style }) => ({ text: plain(text), style }));
-  expectIn('the Word plan', paragraphs.map(({ text }) => text).join('\n'), answers);
+  expectIn('the Word plan', paragraphs.map(({ text }) => text).join('\n'), [...answers, ...model.added_to_plan]);
   await checkStrategy(workshop, lang, {
     word: paragraphs,
     slides: plain(slides.flatMap(({ texts }) => texts).join('\n')),

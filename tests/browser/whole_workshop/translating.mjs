@@ -27,8 +27,7 @@ export async function translateEverything(workshop) {
   const word = String(unzipped((await bytes(running, `plan.docx?lang=${lang}`)).body).get('word/document.xml')),
     names = Array.from({ length: workshop.scenario.participants + 3 }, (_, at) => nameOf(at)),
     texts = paragraphsOf(word).map(({ text }) => names.reduce((rest, name) => rest.replaceAll(name, ''), text));
-  // People's names are not translated, and the annex has each answer's original on purpose.
-  const originals = new Set(model.projects.flatMap(Object.values)),
-    left = texts.filter((text) => text.includes(report_untranslated) || (ARABIC.test(text) && !originals.has(text)));
+  // People's names are not translated.
+  const left = texts.filter((text) => text.includes(report_untranslated) || ARABIC.test(text));
   for (const text of left) faults.add('completeness', `the translated Word file has "${text}"`);
 }

@@ -9,7 +9,7 @@ import { SAMPLE_PARTICIPANTS, sampleBallot, sampleGroup, topicOf } from '../../.
 import { StrategyDay } from '../../plan/strategy_day.mjs';
 import { readJson } from '../../support/http.mjs';
 import { from } from './parts.mjs';
-import { samplePlan } from './sample_plan.mjs';
+import { samplePlan } from '../sample_plan.mjs';
 
 export const BUILT_IN_LOG = 'server/assets/finished_sample.jsonl';
 

@@ -23,11 +23,19 @@ function PreviewDialog({ html }) {
   const { t } = useDesk(),
     place = useRef(/** @type {HTMLDivElement | null} */ (null));
   useLayoutEffect(() => {
-    const frame = Object.assign(document.createElement('iframe'), { className: 'plan-preview', title: t('preview') });
+    const frame = Object.assign(document.createElement('iframe'), {
+      className: 'plan-preview',
+      title: t('strategy_preview'),
+    });
     if (place.current) void showInFrame(frame, html, place.current);
   }, [html, t]);
   return (
-    <Dialog name="strategy-preview" title={t('preview')} wide footer={<Note text={t('strategy_preview_about')} />}>
+    <Dialog
+      name="strategy-preview"
+      title={t('strategy_preview')}
+      wide
+      footer={<Note text={t('strategy_preview_about')} />}
+    >
       <div class="fills-dialog" ref={place} />
     </Dialog>
   );
@@ -108,7 +116,7 @@ export function SendPanel({ onOpen }) {
           run={() => store.flush().then(() => openTranslations(desk, untranslated > 0 ? { only_missing: [lang] } : {}))}
         />
       )}
-      <Button act="preview-strategy" label={t('preview')} off={is_busy} run={preview} />
+      <Button act="preview-strategy" label={t('strategy_preview')} off={is_busy} run={preview} />
       <Button
         act="download-strategy"
         label={t('strategy_download')}

@@ -125,7 +125,7 @@ function contentFrom(year) {
 }
 
 /**
- * @param {import('../../../web/desk/plan/outline.js').Objective[]} objectives @param {number} year the strategy's first
+ * @param {import('../../web/desk/plan/outline.js').Objective[]} objectives @param {number} year the strategy's first
  * @returns {{set: Record<string, string>, translations: object}} the fields in Arabic, and their translations
  */
 export function samplePlan(objectives, year) {

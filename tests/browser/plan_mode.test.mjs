@@ -1,0 +1,81 @@
+// Completing the strategy in the console: saving as one types, reloads, two editors, and the documents.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { wordOf } from '../plan/documents.mjs';
+import { StrategyDay } from '../plan/strategy_day.mjs';
+import { until } from '../support/until.mjs';
+import { violations } from './room/axe.mjs';
+import { Desk } from './room/people.mjs';
+import { inEachEngine } from './room/suite.mjs';
+
+const field = (desk, end) => desk.page.raw.locator(`[data-plan-field$="${end}"] :is(input, textarea)`).first();
+const hasStatus = (desk, status) => desk.page.raw.waitForSelector(`[data-plan-status="${status}"]`);
+const savedAt = async (day, key) => JSON.parse(await day.running.read('strategy')).fields[key]?.value;
+
+async function fill(desk, end, text) {
+  await field(desk, end).fill(text);
+  await field(desk, end).blur();
+}
+
+inEachEngine('the Plan mode', (place) => {
+  async function editor(t, day) {
+    const desk = await Desk.open(await place.context(t, { still: true }), day.running);
+    await desk.setsLanguage('en');
+    await desk.click('[data-act="mode-plan"]');
+    await hasStatus(desk, 'saved');
+    return desk;
+  }
+
+  test('what is typed reaches the preview and the Word file, and an unreadable amount waits in its field', async (t) => {
+    const day = await StrategyDay.open(t);
+    await day.whole();
+    const desk = await editor(t, day),
+      { raw } = desk.page;
+    assert.equal(await raw.locator('[data-gap="background"]').count(), 1);
+    await fill(desk, 'strategy:background', 'Exports have halved.\nTanneries are closing.');
+    await hasStatus(desk, 'saved');
+    assert.equal(await raw.locator('[data-gap="background"]').count(), 0);
+
+    await raw.locator('[data-project-section]').first().click();
+    await desk.click('[data-act="add-funding"]');
+    await fill(desk, '/source', 'Sample fund');
+    await fill(desk, '/amount', 'plenty');
+    await hasStatus(desk, 'stuck');
+    assert.equal(await field(desk, '/amount').inputValue(), 'plenty');
+    assert.deepEqual(await violations(desk.page), []);
+    await fill(desk, '/amount', '١٢٠٠٠');
+    await hasStatus(desk, 'saved');
+
+    await desk.click('[data-act="preview-strategy"]');
+    await raw.frameLocator('.plan-preview').getByText('Tanneries are closing.').waitFor();
+    const word = (await wordOf(day)).map(({ text }) => text);
+    assert.ok(word.includes('Exports have halved.'));
+    assert.ok(word.some((text) => text.includes('Sample fund') && text.includes('12,000')));
+  });
+
+  test('neither a reload, a stopped server nor a second editor loses a text', async (t) => {
+    const day = await StrategyDay.open(t);
+    await day.whole();
+    const [first, second] = [await editor(t, day), await editor(t, day)];
+    await field(first, 'strategy:vision').fill('Typed before a reload');
+    await first.page.raw.reload();
+    await first.click('[data-act="mode-plan"]');
+    await until('the draft is saved', async () => (await savedAt(day, 'strategy:vision')) === 'Typed before a reload');
+
+    await day.running.kill();
+    await fill(first, 'strategy:background', 'First');
+    await fill(second, 'strategy:background', 'Second');
+    await hasStatus(first, 'waiting');
+    await day.running.restart();
+    const hasConflict = (desk) => desk.page.raw.locator('[data-part="conflict"]').isVisible();
+    await until('one editor is asked', async () => (await hasConflict(first)) || hasConflict(second));
+    const [asked, own, other] = (await hasConflict(first)) ? [first, 'First', 'Second'] : [second, 'Second', 'First'];
+    assert.equal(await savedAt(day, 'strategy:background'), other);
+    assert.equal(await field(asked, 'strategy:background').inputValue(), own);
+    await asked.click('[data-act="keep-mine"]');
+    await hasStatus(asked, 'saved');
+    assert.equal(await savedAt(day, 'strategy:background'), own);
+  });
+});
