@@ -35,7 +35,7 @@ const [small, large] = [await dayWith(5), await dayWith(50)];
 for (let round = 0; round < Number(process.argv[2] ?? 21); round += 1)
   for (const { day, times } of [small, large]) {
     // A new entry keeps the file from being served again.
-    await day.desk.act('plan', { base: Number.MAX_SAFE_INTEGER, set: { 'strategy:vision': `Vision ${round}` } });
+    await day.desk.act('plan', { base: 0, set: { [`strategy:slide/${round}`]: 'off' } });
     const began = performance.now();
     await day.file('strategy.docx?lang=fr');
     times.push(performance.now() - began);

@@ -55,6 +55,24 @@ inEachEngine('the Plan mode', (place) => {
     assert.ok(word.some((text) => text.includes('Sample fund') && text.includes('12,000')));
   });
 
+  test('the languages of the documents and of the writing are kept', async (t) => {
+    const day = await StrategyDay.open(t);
+    await day.whole();
+    const desk = await editor(t, day),
+      { raw } = desk.page,
+      missing = async () => Number(/\d+/u.exec(await raw.textContent('[data-act="plan-translations"]')));
+    await raw.selectOption('[data-field="document-language"]', 'fr');
+    await fill(desk, 'strategy:vision', 'Un cuir reconnu');
+    await fill(desk, 'strategy:end', 'december 2029');
+    await until('the month is read', async () => (await savedAt(day, 'strategy:end')) === '2029-12');
+    const before = await missing();
+    await raw.selectOption('[data-field="plan-language"]', 'fr');
+    await until('the vision counts as French', async () => (await missing()) === before - 1);
+    await raw.reload();
+    await desk.switchesTo('results');
+    assert.equal(await raw.inputValue('[data-field="document-language"]'), 'fr');
+  });
+
   test('neither a reload, a stopped server nor a second editor loses a text', async (t) => {
     const day = await StrategyDay.open(t);
     await day.whole();

@@ -76,6 +76,15 @@ test('funding and progress add up, and the content survives a new vote, a restar
   });
   const before = await outlineOf(day);
   assert.deepEqual([before.funding.committed, before.funding.requested].map(String), ['2000', '7000']);
+  // The two projects cost at least 10,000 and 50,000, and 9,000 of the first is committed or requested.
+  const support = (await wordOf(day))
+    .filter(({ under: heading }) => heading === 'Support requested')
+    .map(({ text }) => text)
+    .join(' ');
+  assert.match(
+    support,
+    /Not yet requested from anyone: at least 51,000\sEUR\. Sample fund: 7,?000\sEUR requested for project 1\.1/u,
+  );
   assert.deepEqual(before.progress, { [`${objective}:indicator/1`]: '1/4' });
   assert.match(
     textOf(unzipped(await day.file('progress.docx?lang=en&date=2028-02-01')).get('word/document.xml')),

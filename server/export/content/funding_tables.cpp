@@ -36,6 +36,18 @@ strategy_cell needed_cell(const voice& in, const funding_status& of, bool is_dro
                              : ""};
 }
 
+// What is still needed and has not been asked for; "" if nothing is known to be.
+std::string unrequested_sentence(const voice& in, const strategy_plan& plan) {
+    rational least;
+    for (const plan_project* project : planned_projects(plan))
+        if (const funding_status one = funding_of(*project); one.needed.above > one.requested)
+            least += one.needed.above - one.requested;
+    if (least == 0) return "";
+    const cost_band needed = funding_of(plan).needed;
+    const cost_band rest = needed.upto == needed.above ? cost_band{least, least} : cost_band{least, std::nullopt};
+    return in(words::funding_unrequested, needed_text(in, rest, plan.money));
+}
+
 }  // namespace
 
 bool has_funding(const strategy_plan& plan) {
@@ -109,6 +121,8 @@ strategy_part funding_request_part(const voice& in, const strategy_plan& plan) {
         sentences += (sentences.empty() ? "" : " ") +
             in(words::funding_summary, money_text(in, total.committed, plan.money),
                 needed_text(in, total.needed, plan.money));
+    if (const std::string rest = unrequested_sentence(in, plan); total.requested > 0 && !rest.empty())
+        sentences += " " + rest;
     if (!sentences.empty()) part.paragraphs.push_back(std::move(sentences));
     if (total.requested == 0) part.title = in(words::document_budget);
 

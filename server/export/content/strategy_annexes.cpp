@@ -8,6 +8,8 @@
 #include "server/export/content/idea_sources.hpp"
 #include "server/export/content/participation_text.hpp"
 
+#include <sawt/reasons.hpp>
+
 #include <utility>
 
 namespace sawt::exporting {
@@ -76,8 +78,11 @@ strategy_table votes_table(const voice& in, const std::vector<const decision*>& 
 
 std::vector<const decision*> listed_votes(const minutes& told, content::document_kind kind) {
     std::vector<const decision*> votes;
-    for (const decision& one : told.decisions)
-        if (one.speaks && content::coverage_of(told, one, kind) != content::coverage::omitted) votes.push_back(&one);
+    for (const decision& one : told.decisions) {
+        const bool was_skipped = asks_for_reasons(one.plan) && one.status == item_status::waiting;  // an optional step
+        if (one.speaks && !was_skipped && content::coverage_of(told, one, kind) != content::coverage::omitted)
+            votes.push_back(&one);
+    }
     return votes;
 }
 

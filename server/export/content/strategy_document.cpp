@@ -240,6 +240,16 @@ document_parts progress_chapter(const voice& in, const strategy_plan& plan, utc_
     return {progress_part(in, plan, now), std::move(updates)};
 }
 
+// The money that is asked for, and then the help.
+document_parts support_chapter(const voice& in, const strategy_plan& plan) {
+    strategy_part money = funding_request_part(in, plan), help = support_requested(in, plan);
+    if (money.points.empty()) return help.points.empty() ? document_parts{} : document_parts{std::move(help)};
+    money.title = help.title;
+    if (help.paragraphs.empty()) return {std::move(money)};
+    help.title = in(words::plan_with);
+    return {std::move(money), subsection(std::move(help))};
+}
+
 // The open issues, with the objectives whose projects all lost the vote on where to start.
 strategy_part all_open_issues(const voice& in, const strategy_plan& plan) {
     strategy_part part = open_issues(in, plan);
@@ -268,7 +278,7 @@ document_parts main_chapters(
     append_parts(parts, progress_chapter(in, plan, told.strategy.now));
     append_parts(parts, prose_parts(std::string(in(words::governance)), 1, plan.added.governance));
     append_parts(parts, results_chapters(in, told, plan, kind));
-    if (strategy_part part = support_requested(in, plan); !part.points.empty()) parts.push_back(std::move(part));
+    append_parts(parts, support_chapter(in, plan));
     if (strategy_part part = all_open_issues(in, plan); !part.points.empty() && plan.added.includes("open_issues"))
         parts.push_back(std::move(part));
     return parts;

@@ -24,12 +24,13 @@ struct field_rule {
 
 constexpr std::string_view any = " strategy objective project ", strategy = " strategy ", project = " project ";
 
-constexpr std::array<field_rule, 28> rules{{
+constexpr std::array<field_rule, 29> rules{{
     {strategy, "vision", value_type::sentence},
     {strategy, "start", value_type::date},
     {strategy, "end", value_type::date},
     {strategy, "background", value_type::text},
     {strategy, "governance", value_type::text},
+    {strategy, "language", value_type::line},
     {strategy, "published", value_type::flag},
     {strategy, "slide/*", value_type::flag},
     {strategy, "chapter/analysis", value_type::flag},

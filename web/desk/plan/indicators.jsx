@@ -8,7 +8,7 @@ import { useDesk } from '../components/context.js';
 import { Select } from '../components/fields.jsx';
 import { usePlan } from './context.js';
 import { PlanField, Rows } from './fields.jsx';
-import { FIRST_INDICATOR, indicatorIds } from './outline.js';
+import { FIRST_INDICATOR, indicatorIds, textIn } from './outline.js';
 
 /** The medians and totals of the closed number questions. @param {State} state */
 const roomFigures = (state) =>
@@ -70,7 +70,7 @@ export function Indicators({ owner }) {
       <h3>{t('strategy_indicators')}</h3>
       <Rows name="indicator" list={`${owner.target}:indicator`} ids={indicatorIds(values, owner)}>
         {(row) => {
-          const given = row.endsWith(`/${FIRST_INDICATOR}`) ? i18n.pick(owner.sign).text : '';
+          const given = row.endsWith(`/${FIRST_INDICATOR}`) ? textIn(i18n, owner.sign) : '';
           return (
             <>
               <PlanField

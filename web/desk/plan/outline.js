@@ -21,6 +21,8 @@
 /** @typedef {Record<string, string>} Values the fields that are not empty */
 
 export const STRATEGY = 'strategy';
+/** The field with the language in which the organisers write. */
+export const LANGUAGE_FIELD = 'strategy:language';
 /** A project's indicator with this id is named by the working group's answer. */
 export const FIRST_INDICATOR = '0';
 const WORDED = /[:/](?:vision|background|governance|description|risks|name|unit|source)$/u;
@@ -28,6 +30,12 @@ const WORDED = /[:/](?:vision|background|governance|description|risks|name|unit|
 /** @param {Outline['fields']} fields @returns {Values} */
 export const valuesOf = (fields) =>
   Object.fromEntries(Object.entries(fields).flatMap(([key, { value }]) => (value === '' ? [] : [[key, value]])));
+
+/** A translation if there is one, or else the words as they were written. @param {I18n} i18n @param {T} [text] */
+export function textIn(i18n, text) {
+  const written = typeof text === 'object' && /** @type {Record<string, string>} */ (text);
+  return written && written[''] ? (written[i18n.lang] ?? written['']) : i18n.pick(text).text;
+}
 
 /** @param {Values} values @param {string} start */
 export const keysUnder = (values, start) => Object.keys(values).filter((key) => key.startsWith(start));

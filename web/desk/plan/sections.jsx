@@ -12,13 +12,12 @@ import { newRowId, usePlan } from './context.js';
 import { PlanField, PlanSwitch } from './fields.jsx';
 import { Funding } from './funding.jsx';
 import { Indicators } from './indicators.jsx';
-import { STRATEGY, isProject, keysUnder, moved, partsOf, unattachedTargets } from './outline.js';
+import { STRATEGY, isProject, keysUnder, moved, partsOf, textIn, unattachedTargets } from './outline.js';
 
 const CHAPTERS = ['analysis', 'framework', 'open_issues', 'signatures', 'participants', 'unselected', 'originals'];
 
 /** @param {I18n} i18n @param {{number: string, text: T}} part */
-export const titleOf = (i18n, { number, text }) =>
-  `${inDigits(number, i18n.digits)} \u2068${i18n.pick(text).text}\u2069`;
+export const titleOf = (i18n, { number, text }) => `${inDigits(number, i18n.digits)} \u2068${textIn(i18n, text)}\u2069`;
 
 /** @param {{children: Children}} props */
 function Decided({ children }) {
@@ -112,7 +111,7 @@ export function ProjectSection({ project }) {
     <>
       <Decided>
         {joinFacts(
-          lead && `${t('plan_lead')}: \u2068${i18n.pick(lead).text}\u2069`,
+          lead && `${t('plan_lead')}: \u2068${textIn(i18n, lead)}\u2069`,
           by && `${t('plan_by')}: ${dateText(i18n, by)}`,
           t('strategy_correct_there'),
         )}

@@ -9,6 +9,7 @@ import { inDigits } from '../../shared/numbers.js';
 import { Button } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { Dialog, showDialog } from '../components/dialog.jsx';
+import { DocumentLanguage, useDocumentLanguage } from '../components/document_language.jsx';
 import { SelectField } from '../components/fields.jsx';
 import { Note } from '../components/text.jsx';
 import { lacks, planRows, printedRows } from '../translations/printed.js';
@@ -16,7 +17,7 @@ import { openTranslations } from '../translations/table.jsx';
 import { usePlan } from './context.js';
 import { FundingSummary } from './funding.jsx';
 import { gapsOf } from './gaps.js';
-import { printedTexts } from './outline.js';
+import { LANGUAGE_FIELD, printedTexts } from './outline.js';
 
 /** @param {{html: string}} props */
 function PreviewDialog({ html }) {
@@ -71,10 +72,10 @@ export function SendPanel({ onOpen }) {
     { t, i18n, state } = desk,
     { store, outline, values } = usePlan(),
     languages = state.workshop?.languages ?? [];
-  const [chosen, setChosen] = useState(''),
+  const [chosen, setChosen] = useDocumentLanguage(desk.code),
     [is_busy, setBusy] = useState(false);
   const lang = [chosen, i18n.lang].find((one) => languages.includes(one)) ?? languages[0],
-    rows = [...printedRows(state), ...planRows(state, printedTexts(values))],
+    rows = [...printedRows(state), ...planRows(state, printedTexts(values), values[LANGUAGE_FIELD])],
     untranslated = rows.filter((row) => row.path !== 'speaker_note' && !row.is_copy && lacks(row, lang)).length;
 
   /** @param {(downloads: ReturnType<typeof createDownloads>) => Promise<string>} task says what went wrong */
@@ -99,15 +100,17 @@ export function SendPanel({ onOpen }) {
       <h2 id="plan-send" class="side-title">
         {t('strategy_before_sending')}
       </h2>
-      <SelectField
-        name="document-language"
-        label={t('file_language')}
-        hint={t('strategy_more_languages')}
-        value={lang}
-        options={languages.map((one) => [one, languageName(one)])}
-        onChange={setChosen}
-      />
+      <DocumentLanguage languages={languages} hint={t('strategy_more_languages')} value={lang} onChange={setChosen} />
       <Note text={wordingNote(i18n, languages, lang)} />
+      {languages.length > 1 && (
+        <SelectField
+          name="plan-language"
+          label={t('strategy_language')}
+          value={values[LANGUAGE_FIELD] ?? ''}
+          options={['', ...languages].map((one) => [one, one ? languageName(one) : t('strategy_language_unset')])}
+          onChange={(one) => store.set({ [LANGUAGE_FIELD]: one })}
+        />
+      )}
       {languages.length > 1 && (
         <Button
           act="plan-translations"

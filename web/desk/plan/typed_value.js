@@ -10,17 +10,29 @@ import { westernDigits } from '../../shared/numbers.js';
 /** @param {string} text */
 const lengthOf = (text) => [...text].length;
 
+/** @param {string} text */
+const plain = (text) =>
+  westernDigits(text)
+    .replace(/\p{Cf}/gu, '')
+    .replace(/\s+/gu, ' ')
+    .trim()
+    .toLowerCase();
+
+const YEAR = /^(?:19[7-9]|2[01]\d)\d$/u;
+
+/** None if it is not a year. */
+const monthsOf = (year = '') =>
+  Array.from({ length: YEAR.test(year) ? 12 : 0 }, (_, at) => `${year}-${String(at + 1).padStart(2, '0')}`);
+
 /** @param {I18n} i18n @param {string} typed @param {boolean} may_be_year @returns {Reading} */
 function readDate(i18n, typed, may_be_year) {
-  const parts = westernDigits(typed)
-      .replace(/\p{Cf}/gu, '')
-      .trim()
-      .split(/[\s./-]+/u),
+  const parts = plain(typed).split(/[\s./-]+/u),
     [year, month, ...rest] = parts[0].length === 4 ? parts : parts.reverse(),
-    is_year = /^(?:19[7-9]|2[01]\d)\d$/u.test(year) && rest.length === 0;
+    is_year = YEAR.test(year) && rest.length === 0;
   if (is_year && month === undefined && may_be_year) return { value: year };
   if (is_year && /^(?:0?[1-9]|1[0-2])$/u.test(month)) return { value: `${year}-${month.padStart(2, '0')}` };
-  return { problem: i18n.t(may_be_year ? 'strategy_wrong_date' : 'strategy_wrong_month') };
+  const named = monthsOf(/\d{4}/u.exec(plain(typed))?.[0]).find((one) => plain(dateText(i18n, one)) === plain(typed));
+  return named ? { value: named } : { problem: i18n.t(may_be_year ? 'strategy_wrong_date' : 'strategy_wrong_month') };
 }
 
 /** @param {I18n} i18n @param {string} typed @param {boolean} is_amount @param {string} money @returns {Reading} */

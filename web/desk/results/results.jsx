@@ -3,7 +3,6 @@
 import { useState } from 'preact/hooks';
 import { createDownloads, documentLanguages } from '../../records/downloads.js';
 import { wordingNote } from '../../records/wording_note.js';
-import { languageName } from '../../shared/language_choice.js';
 import { nearby } from '../../shared/page_keys.js';
 import { isByTables } from '../../shared/projects.js';
 import { fileKeyOf, hasCheckCodes, hasStrategy } from '../../shared/purpose.js';
@@ -11,7 +10,8 @@ import { isCards } from '../../shared/stacks.js';
 import { itemsInOrder, tallyOf } from '../../shared/store.js';
 import { Button, ExternalLink } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
-import { Checkbox, SelectField } from '../components/fields.jsx';
+import { DocumentLanguage, useDocumentLanguage } from '../components/document_language.jsx';
+import { Checkbox } from '../components/fields.jsx';
 import { ProjectorPreview } from '../prepare/preview.jsx';
 import { AgendaList } from '../present/agenda_list.jsx';
 import { currentItem, viewedRound } from '../state/ui.js';
@@ -64,8 +64,9 @@ function Downloads() {
     { t, state } = desk;
   const [busy, setBusy] = useState('');
   const [has_annex, setAnnex] = useState(true);
-  const [chosen, setChosen] = useState('');
-  const languages = documentLanguages(state, desk.i18n),
+  const [chosen, setChosen] = useDocumentLanguage(desk.code);
+  const own = state.workshop?.languages ?? [],
+    languages = own.includes(chosen) ? own : documentLanguages(state, desk.i18n),
     lang = languages.includes(chosen) ? chosen : languages[0],
     note = wordingNote(desk.i18n, languages, lang);
   /** @param {import('../../records/downloads.js').Format} format */
@@ -83,15 +84,7 @@ function Downloads() {
       <h2 id="downloads" class="side-title">
         {t('take_home')}
       </h2>
-      {languages.length > 1 && (
-        <SelectField
-          name="document-language"
-          label={t('file_language')}
-          value={lang}
-          options={languages.map((one) => [one, languageName(one)])}
-          onChange={setChosen}
-        />
-      )}
+      {languages.length > 1 && <DocumentLanguage languages={languages} value={lang} onChange={setChosen} />}
       {note && <p class="small soft">{note}</p>}
       <HeadCount />
       {FORMATS.filter((format) => format !== 'minutes' || hasStrategy(state)).map((format) => (

@@ -5,11 +5,12 @@ import { dateText } from '../../shared/answers.js';
 import { inDigits, toNumber } from '../../shared/numbers.js';
 import { Button } from '../components/button.jsx';
 import { useI18n } from '../components/context.js';
+import { DocumentLanguage, useDocumentLanguage } from '../components/document_language.jsx';
 import { TextField } from '../components/fields.jsx';
 import { joinFacts } from '../components/format.js';
 import { useRefresh } from '../components/hooks.js';
 import { ErrorText, Meter } from '../components/text.jsx';
-import { FIRST_INDICATOR, STRATEGY, indicatorIds, keysUnder, partsOf, valuesOf } from '../plan/outline.js';
+import { FIRST_INDICATOR, STRATEGY, indicatorIds, keysUnder, partsOf, textIn, valuesOf } from '../plan/outline.js';
 import { readTyped } from '../plan/typed_value.js';
 import { whileRestored } from './updates.js';
 
@@ -109,6 +110,7 @@ export function Targets({ api, workshop, access }) {
     { code } = workshop;
   const [outline, setOutline] = useState(/** @type {Outline | null} */ (null)),
     [date, setDate] = useState(today),
+    [chosen, setChosen] = useDocumentLanguage(code),
     [problem, setProblem] = useState('');
   // The table of projects reports a lost connection.
   const load = useCallback(() => api.strategy.read(code).then(setOutline, () => {}), [api, code]);
@@ -122,7 +124,7 @@ export function Targets({ api, workshop, access }) {
           own = values[`${row}/name`],
           name = own
             ? (outline.translations[own]?.[i18n.lang] ?? own)
-            : 'sign' in owner && id === FIRST_INDICATOR && i18n.pick(owner.sign).text;
+            : 'sign' in owner && id === FIRST_INDICATOR && textIn(i18n, owner.sign);
         return name && `${row}/target` in values
           ? [{ row, name: joinFacts(inDigits(owner.number, i18n.digits), name) }]
           : [];
@@ -135,9 +137,11 @@ export function Targets({ api, workshop, access }) {
     )
       .finally(load)
       .then(() => {});
+  const { languages = [] } = workshop,
+    lang = [chosen, i18n.lang].find((one) => languages.includes(one)) ?? languages[0] ?? i18n.lang;
   const download = () =>
     access &&
-    api.download(access, `progress.docx?lang=${i18n.lang}&date=${date}`, `-progress-${date || today()}.docx`).then(
+    api.download(access, `progress.docx?lang=${lang}&date=${date}`, `-progress-${date || today()}.docx`).then(
       () => setProblem(''),
       ({ message }) => setProblem(message),
     );
@@ -154,6 +158,7 @@ export function Targets({ api, workshop, access }) {
       {access && (
         <div class="row plan-report">
           <TextField name="report-date" type="date" label={t('strategy_report_date')} value={date} onChange={setDate} />
+          {languages.length > 1 && <DocumentLanguage languages={languages} value={lang} onChange={setChosen} />}
           <Button act="download-progress" label={t('strategy_report')} icon="save" run={download} />
         </div>
       )}

@@ -24,7 +24,7 @@ import { outdatedOf, textsOf, wordingsOf } from './outdated.js';
  * @property {boolean} [can_be_carried] it may return as an option of a later vote
  * @property {boolean} [is_copy] an earlier row reads the same in every language, and is translated in its place
  */
-/** @typedef {{tallies: import('../../shared/wire.js').Tally[], questions: {text: string, state: string}[], plan?: string[]}} Written what the console's state has only in part */
+/** @typedef {{tallies: import('../../shared/wire.js').Tally[], questions: {text: string, state: string}[], plan?: string[], plan_language?: string}} Written what the console's state has only in part */
 
 /** The catalogue key that names a text, by the last named step of its path. @type {Record<string, string>} */
 const LABELS = {
@@ -151,8 +151,12 @@ function resultRows(state, { id, form, rounds = [] }, { tallies }) {
   ];
 }
 
-/** @param {State} state @param {string[]} texts that the organisers added to the plan @returns {Row[]} */
-export const planRows = (state, texts) => texts.map((text) => writtenRow(state, '', 'text_plan', text));
+/** @param {State} state @param {string[]} texts that the organisers added to the plan @param {string} [lang] that they write in @returns {Row[]} */
+export function planRows(state, texts, lang = '') {
+  const all = state.workshop?.languages ?? [],
+    near = all.filter((one) => one === lang);
+  return texts.map((text) => writtenRow(state, '', 'text_plan', byLanguage(text, all, near)));
+}
 
 /** @param {State} state @param {Written} [written] @returns {Row[]} in the agenda's order */
 export function printedRows(state, written = { tallies: [], questions: [] }) {
@@ -160,7 +164,7 @@ export function printedRows(state, written = { tallies: [], questions: [] }) {
     questions = written.questions.filter((one) => one.state === 'approved' || one.state === 'answered');
   const rows = [
     ...agendaRows(state, ''),
-    ...planRows(state, written.plan ?? []),
+    ...planRows(state, written.plan ?? [], written.plan_language),
     ...questions.map(({ text }) => writtenRow(state, '', 'text_question', text)),
     ...itemsInOrder(state).flatMap((item) => [
       ...agendaRows(state, item.id),

@@ -11,7 +11,7 @@ import { FileButton } from '../components/file_button.jsx';
 import { joinFacts } from '../components/format.js';
 import { TableHead } from '../components/table.jsx';
 import { ErrorText, UserText } from '../components/text.jsx';
-import { printedTexts, valuesOf } from '../plan/outline.js';
+import { LANGUAGE_FIELD, printedTexts, valuesOf } from '../plan/outline.js';
 import { isLocked } from '../prepare/undo.js';
 import { fetchQuestions } from '../questions/question_list.js';
 import { callApi, createAdminApi } from '../start/admin_api.js';
@@ -32,7 +32,12 @@ export function openTranslations(desk, start = {}) {
 async function fetchWritten({ i18n, code, key }) {
   const { tallies } = await (await callApi(i18n, key, `/workshops/${code}/comparison.json`)).json();
   const { fields } = await createAdminApi(i18n, key).strategy.read(code);
-  return { tallies, questions: await fetchQuestions(i18n, { code, key }), plan: printedTexts(valuesOf(fields)) };
+  return {
+    tallies,
+    questions: await fetchQuestions(i18n, { code, key }),
+    plan: printedTexts(valuesOf(fields)),
+    plan_language: fields[LANGUAGE_FIELD]?.value,
+  };
 }
 
 /** @param {Start} props */

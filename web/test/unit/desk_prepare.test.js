@@ -2,13 +2,11 @@ import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
 import { test } from 'node:test';
 
-import { METHODS } from '../../desk/editor/catalogue.js';
 import { mergeEdit } from '../../desk/editor/merge_edit.js';
 import { dependentsOf } from '../../desk/prepare/commands.js';
 import { build, createDraft, inLanguage, rulesOf, withValue } from '../../desk/prepare/item_draft.js';
 import { pasteOptions, withMethod } from '../../desk/prepare/paste_options.js';
 import { ownText, withText } from '../../desk/prepare/texts.js';
-import { forms } from './forms.js';
 
 const writing = (lang, near) => ({ lang, near, all: ['ar', 'en'] });
 const options = ['a', 'b'].map((id) => ({ id, text: id }));

@@ -1,0 +1,33 @@
+// The language in which documents are downloaded. The browser remembers it for each workshop.
+
+import { useState } from 'preact/hooks';
+import { languageName } from '../../shared/language_choice.js';
+import { openStorage } from '../../shared/storage.js';
+import { useI18n } from './context.js';
+import { SelectField } from './fields.jsx';
+
+const KEY = 'document-language';
+
+/** @param {string} code of the workshop @returns {[string, (lang: string) => void]} '' until one is chosen */
+export function useDocumentLanguage(code) {
+  const storage = openStorage(`sawt.desk.${code}.`),
+    [chosen, setChosen] = useState(() => String(storage.get(KEY) ?? ''));
+  /** @param {string} lang */
+  function choose(lang) {
+    storage.set(KEY, lang);
+    setChosen(lang);
+  }
+  return [chosen, choose];
+}
+
+/** @param {{languages: readonly string[], value: string, onChange: (lang: string) => void, hint?: string}} props */
+export function DocumentLanguage({ languages, ...field }) {
+  return (
+    <SelectField
+      name="document-language"
+      label={useI18n().t('file_language')}
+      options={languages.map((one) => [one, languageName(one)])}
+      {...field}
+    />
+  );
+}
