@@ -137,6 +137,18 @@ describe('three nodes', () => {
     await isListed('draft', 0);
   });
 
+  test('have the same plan fields, and refuse the second of two edits of one field', async () => {
+    await workshop();
+    const save = ({ ready, workshop: { code, keys } }, value) =>
+      request(ready, `/api/workshops/${code}/strategy`, {
+        key: keys.facilitator,
+        body: JSON.stringify({ base: 0, set: { 'strategy:vision': value } }),
+      });
+    assert.equal((await save(nodes[0], 'رؤية')).status, 200);
+    assert.equal((await (await save(nodes[1], 'Another')).json()).error.reason, 'overtaken');
+    assert.equal(JSON.parse((await nodes[2].read('strategy')).text).fields['strategy:vision'].value, 'رؤية');
+  });
+
   test('first look, then answer: a new workshop, the newest ballot and its proof are at every node', async (t) => {
     await workshop();
     await (await deskAt(t, nodes[1])).act('open', 'one');

@@ -107,7 +107,7 @@ test('funding and progress add up, and the content survives a new vote, a restar
   assert.equal(after.objectives.find(({ target }) => target === objective).number, '2');
   assert.ok((await wordOf(day)).some(({ text }) => text.includes('Tanneries without treatment')));
 
-  const other = await emptyServer(t),
+  const { ready: other } = await emptyServer(t),
     { code } = await open(other, await save(running.ready, running.code));
   assert.deepEqual((await readJson(await workshopAt(other, code), 'strategy')).fields, before.fields);
 });
