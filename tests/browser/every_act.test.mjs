@@ -99,6 +99,7 @@ async function live(t) {
   await byWire.act('tiebreak', { item: 'tied', options: ['b'] });
   await byWire.act('role', { item: 'tied', role: 'election' });
   await byWire.act('update', { item: 'tied', what: { based_on: { item: 'swot', options: [] } } });
+  await byWire.act('plan', { base: 0, set: { 'strategy:vision': 'Known for quality' } });
   await byWire.act('add', { what: extra });
   await byWire.act('replace', { item: extra.id, what: { ...extra, title: 'Another one' } });
   await byWire.act('move', { item: extra.id });

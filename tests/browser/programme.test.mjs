@@ -151,6 +151,7 @@ inEachEngine(
         return marks.map(({ textContent }) => textContent).join() === 'متأخر,قيد التنفيذ,مكتمل,أُلغي';
       });
       await backToConsole(desk);
+      await (await facilitator(t, running)).act('plan', { base: 0, set: { 'strategy:chapter/originals': 'on' } });
       const outputs = [await running.get(`/plan/${running.code}?lang=ar`), await wordFile(context, running, 'ar')];
       for (const text of [CORRECTED, NEWS, 'مكتمل', 'قيد التنفيذ', 'متأخر', 'أُلغي'])
         assert.deepEqual(
