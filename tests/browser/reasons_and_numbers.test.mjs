@@ -27,7 +27,9 @@ async function room(place, t, items) {
   const running = await server(t, agendaOf(items)),
     others = await Promise.all(Array.from({ length: 7 }, () => connect(running))),
     [desk, stage, phone] = await Promise.all(
-      [Desk, Stage, Phone].map(async (page) => page.open(await place.context(t, { still: true }), running)),
+      [Desk, Stage, Phone].map(async (page) =>
+        page.open(await place.context(t, { still: true }), running, { lang: 'en' }),
+      ),
     );
   await desk.setsLanguage('en');
   atEnd(t, () => others.forEach((voter) => voter.close()));
@@ -38,6 +40,7 @@ async function room(place, t, items) {
   return { running, remote: await facilitator(t, running), desk, stage, phone, cast };
 }
 
+const OPEN_AGAIN = '.agenda-item[data-item="first"][data-status="open"]';
 const choices = (letters) => [...letters].map((choice) => ({ choice }));
 
 inEachEngine('reasons and numbers', (place) => {
@@ -65,11 +68,10 @@ inEachEngine('reasons and numbers', (place) => {
     await seesText(stage, '#scene', 'Nobody can run it');
     assert.deepEqual(await violations(stage.page), []);
 
-    const isOpenAgain = () => !!document.querySelector('[data-item-now="first"] [data-status="open"]');
+    // Not every press is a command, so there is no log entry to wait for.
     await until('Space leads to the second round', async () => {
-      if (await desk.page.eval(isOpenAgain)) return true;
-      await desk.keyUntil({ key: ' ', code: 'Space' }, () => true);
-      return false;
+      await desk.page.raw.keyboard.press('Space');
+      return desk.page.raw.waitForSelector(OPEN_AGAIN, { state: 'attached', timeout: 4000 }).catch(() => false);
     });
     await seesText(phone, '[data-option="b"] .option-reasons', '<b>It is cheaper</b>');
     await cast('first', 2, choices('abbbbbb'));
@@ -101,7 +103,7 @@ inEachEngine('reasons and numbers', (place) => {
     await phone.page.raw.fill('[data-field="number"]', '١٢');
     await seesText(phone, '[data-action="send"]', 'Submit: 12 employees');
     await phone.votes({});
-    await seesText(stage, '#scene', 'Responded: 1');
+    await seesText(stage, '#scene', 'Results appear after 9 more votes');
     await cast(
       id,
       1,
