@@ -143,7 +143,7 @@ bool has_too_many_rows(const std::string& key, const nlohmann::json& set, const 
     for (auto it = fields.lower_bound(list); it != fields.end() && it->first.starts_with(list); ++it)
         if (!it->second.value.empty() && !set.contains(it->first)) add(it->first);
     for (const auto& [one, value] : set.items())
-        if (one.starts_with(list) && value != "") add(one);
+        if (one.starts_with(list) && value.is_string() && !value.get_ref<const std::string&>().empty()) add(one);
     return ids.size() > plan_rows_max;
 }
 
@@ -176,7 +176,8 @@ std::optional<refusal> check_plan_command(const act& command, const plan_fields&
 void apply_plan_command(const act& command, entry_number entry, plan_fields& fields) {
     const auto set = nlohmann::json::parse(command.set);
     for (const auto& [key, value] : set.items())
-        if (plan_field& field = fields[key]; field.value != value) field = {value.get<std::string>(), entry};
+        if (plan_field& field = fields[key]; field.value != value.get_ref<const std::string&>())
+            field = {value.get<std::string>(), entry};
 }
 
 }  // namespace sawt

@@ -51,30 +51,29 @@ item_role role_of(const workshop& state, const item_state& vote) {
 }
 
 std::string_view role_mismatch(const item& vote, item_role role) {
-    constexpr std::string_view needs_poll = R"(needs "decides": false)", needs_decision = R"(needs "decides": true)";
+    const std::string_view unless_poll = decides(vote) ? R"(needs "decides": false)" : "",
+                           unless_decision = decides(vote) ? "" : R"(needs "decides": true)";
     if (is_declared_motion(vote)) return role == item_role::motion ? "" : R"(must be "motion" with "in_favour")";
-    if (reasons_request_of(vote))
-        return role != item_role::reasons ? R"(must be "reasons")" : decides(vote) ? needs_poll : "";
+    if (reasons_request_of(vote)) return role != item_role::reasons ? R"(must be "reasons")" : unless_poll;
     const bool has_options =
         !is_by_tables(vote) && !asks_for_number(vote) && (!vote.options.empty() || awaits_options(vote));
     switch (role) {
         case item_role::poll:
         case item_role::evaluation:
-        case item_role::aside: return decides(vote) ? needs_poll : "";
+        case item_role::aside: return unless_poll;
         case item_role::swot:
             return has_swot_categories(vote) ? ""
                                              : "needs the categories strengths, weaknesses, opportunities and threats";
         case item_role::reasons: return R"(needs the parameter "reasons")";
         case item_role::motion: return vote.in_favour.empty() ? R"(needs "in_favour")" : "";
         case item_role::decision:
-        case item_role::election: return decides(vote) ? "" : needs_decision;
-        case item_role::funding:
-            return !is_budget(vote) ? "needs a budget method" : decides(vote) ? "" : needs_decision;
+        case item_role::election: return unless_decision;
+        case item_role::funding: return !is_budget(vote) ? "needs a budget method" : unless_decision;
         case item_role::profile:
             if (vote.method != "plurality" || vote.ballots != secrecy::secret) return "needs a secret single choice";
-            return decides(vote) ? needs_poll : "";
+            return unless_poll;
         case item_role::vision:
-            if (!decides(vote)) return needs_decision;
+            if (!decides(vote)) return unless_decision;
             break;
         case item_role::volunteers:
         case item_role::priorities:
