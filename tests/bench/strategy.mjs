@@ -1,4 +1,4 @@
-// How the time to export a strategy grows with its content: ./dev bench strategy [ROUNDS]. One workshop has about as many plan fields as
+// How the time to export a strategy grows with its content: ./dev bench strategy [ROUNDS]. One workshop has as many objectives as
 // the sample, and another ten times as many. Their Word files are made in turn. Prints a Markdown table.
 
 import { fullPlan } from '../plan/full_plan.mjs';
