@@ -215,7 +215,8 @@ export const LAYOUTS = {
   categories: vote('ideas', () => ({ method: 'words', as: 'cards', params: { categories: SWOT } }), {
     ballot: written(labelsOf, SWOT),
   }),
-  number: vote('number', number, { ballot: numberBallot, counts: [2, 5] }),
+  // Live figures are withheld while they could reveal one person's number.
+  number: vote('number', number, { ballot: numberBallot, counts: [2, 5], views: [...RESULT_VIEWS, 'hidden'] }),
   reasons: { ...CLOSED, views: ['closed'], voters: [1, 60, 60], prepare: prepareReasons },
   hidden: vote('choose', () => ({ method: 'plurality', results: 'hidden' }), { views: ['hidden'] }),
   tables: {
