@@ -23,13 +23,20 @@ const differencesIn = (book, results) =>
     differences.map((one) => ({ item, round, ...one })),
   );
 
-const workshops = Array.from({ length: WORKSHOPS }, (_, at) => {
-  const seed = FIRST_SEED + at,
-    method = methods[at % methods.length],
-    choices = files.filter((file) => file.method === method),
+function simulate(method, seed) {
+  const choices = files.filter((file) => file.method === method),
     { log, results } = simulateWorkshop(choices[(seed * 7919) % choices.length], seed);
   return { seed, method, log, book: replay(log), results };
-});
+}
+
+const hasBallots = ({ results }) => results.items[0]?.rounds[0].result.turnout.counted > 1;
+
+const workshops = Array.from({ length: WORKSHOPS }, (_, at) => simulate(methods[at % methods.length], FIRST_SEED + at));
+
+// A short run can leave a method with only empty votes, whose results have nothing to change.
+for (const method of methods)
+  for (let extra = 0; extra < 100 && !workshops.some((one) => one.method === method && hasBallots(one)); extra++)
+    workshops.push(simulate(method, FIRST_SEED + workshops.length));
 
 test('ballot files of every method have the same results', () => {
   assert.deepEqual([...new Set(files.map(({ method }) => method))], methods);
@@ -111,9 +118,7 @@ test('an annulment that only a notice claims, or that no notice tells, is found'
 for (const method of methods)
   test(`a change to any value in a result of ${method} is found, with its vote`, () => {
     const size = ({ results }) => JSON.stringify(results).length,
-      decided = workshops.filter(
-        (one) => one.method === method && one.results.items[0]?.rounds[0].result.turnout.counted > 1,
-      ),
+      decided = workshops.filter((one) => one.method === method && hasBallots(one)),
       with_groups = decided.filter(({ results }) => results.items[0].rounds[0].groups),
       [{ book, results }] = (with_groups.length > 0 ? with_groups : decided).sort((a, b) => size(a) - size(b)),
       [shown] = results.items[0].rounds,
