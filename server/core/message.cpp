@@ -134,6 +134,7 @@ hello read_hello(const json& from) {
     h.card = maybe_text(from, "card").value_or("");
     h.wants_questions = maybe_flag(from, "questions").value_or(false);
     h.is_paced = maybe_flag(from, "paced").value_or(false);
+    h.is_on_demand = maybe_flag(from, "on_demand").value_or(false);
     h.name = maybe_name(from);
     if (from.contains("table") && !from["table"].is_null()) h.table = id_of(from, "table");
     if (const auto lang = maybe_text(from, "lang")) take_language(h, *lang);
@@ -246,6 +247,7 @@ message read_of_type(const std::string& type, const json& from) {
     if (type == "address") return address_choice{text_of(from, "host")};
     if (type == "arrivals") return arrivals_request{id_of(from, "item"), whole_of(from, "round")};
     if (type == "rest") return rest{};
+    if (type == "follow") return follow{maybe_text(from, "item").value_or("").empty() ? "" : id_of(from, "item")};
     if (type == "ping") {
         const auto t = from.find("t");
         return ping{t != from.end() && t->is_number() ? t->dump() : "0"};
@@ -302,6 +304,10 @@ std::optional<hello> read_plain_hello(plain_json from) {
         }
         if (!h.is_paced && from.take(R"("paced":true)")) {
             h.is_paced = true;
+            continue;
+        }
+        if (!h.is_on_demand && from.take(R"("on_demand":true)")) {
+            h.is_on_demand = true;
             continue;
         }
         if (!h.wants.since && from.take(R"("also":[],"since":)")) {  // as nearly every phone says it

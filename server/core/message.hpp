@@ -55,6 +55,7 @@ struct hello {
     std::optional<std::string> watches{};  // came by a watch link: the vote that it is fixed to, or ""
     std::string lang_tag{};                // `lang` as it was sent, for choosing among the workshop's languages
     bool is_paced = false;                 // the voter understands `pace`, so its heartbeats may slow down
+    bool is_on_demand = false;             // the voter gets live tallies only after `follow`
 };
 
 struct cast {
@@ -92,6 +93,11 @@ struct ping {
 // Nobody sees the page: it is told nothing of the room until its next hello.
 struct rest {};
 
+// The open vote whose live tallies a voter is showing; "" for none.
+struct follow {
+    std::string item;
+};
+
 // A message that cannot be taken: `id` when it had one, so that it can be answered.
 struct bad_message {
     std::string id;
@@ -99,8 +105,8 @@ struct bad_message {
     bool fatal = false;  // not a JSON object with a type: the socket is closed
 };
 
-using message =
-    std::variant<hello, cast, act_request, address_choice, arrivals_request, ping, rest, bad_message, question_request>;
+using message = std::variant<hello, cast, act_request, address_choice, arrivals_request, ping, rest, bad_message,
+    question_request, follow>;
 
 message read_message(std::string_view text);
 

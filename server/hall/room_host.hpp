@@ -98,6 +98,7 @@ public:
     // On the session's core. What it says is heard after all that it said before.
     std::uint64_t enter(std::uint32_t core, session& who);
     void leave(room::member_id who);
+    void follow(room::member_id who, std::string item);
     void say(room::member_id who, core::message&& says);
 
     // A cast, a question or an upvote by HTTP; `done` gets the one answer, on the home core.
@@ -146,6 +147,7 @@ private:
     void reply(room::member_id to, std::string text) override;
     room::random_bytes random() override;
     void broadcast(core::role to, const std::string& subject, room::frame text) override;
+    void broadcast_live_tally(const std::string& item, const std::string& subject, room::frame text) override;
     void hurry(core::role to) override;
     void count(room::count_key of, std::shared_ptr<const round_votes> votes) override;
     std::int64_t stopwatch_us() override;

@@ -62,7 +62,9 @@ public:
         all.add(socket_);
         hears_ = &all;
     }
+    void note_broadcast();  // to the load control of its core
     bool is_paced() const { return is_paced_; }
+    bool is_on_demand() const { return is_on_demand_; }
     void say_bye(std::string_view reason, core::language in);
     void say_bye(std::string_view reason) { say_bye(reason, lang_); }
     void end_if_revoked();  // if it came by a watch link that no longer exists
@@ -92,6 +94,7 @@ private:
     bool last_ = false;
     bool uninvited_ = false;
     bool is_paced_ = false;
+    bool is_on_demand_ = false;
 };
 
 }  // namespace sawt::hall

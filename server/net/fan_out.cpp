@@ -16,7 +16,7 @@ namespace {
 // receipt, and each would else wait for a slice of a millisecond or two.
 constexpr int yields_after_slice = 8;
 
-constexpr std::size_t spread_slice_sends = 64;
+constexpr std::size_t spread_slices = 32, spread_slice_sends_min = 8, spread_slice_sends_max = 64;
 constexpr auto catch_up_max = std::chrono::milliseconds(50);  // after late timers
 
 }  // namespace
@@ -133,7 +133,9 @@ void fan_out::go_on(socket_loop& on, int yields) {
 
 moment::duration fan_out::send_spacing(socket_loop& on) const {
     if (is_urgent_ || places_.empty()) return {};
-    return std::min(on.load().send_spacing(), moment::duration(limit_) / std::ssize(places_));
+    const auto sockets = std::ssize(places_);
+    return std::max(
+        moment::duration(spread_) / sockets, std::min(on.load().send_spacing(), moment::duration(limit_) / sockets));
 }
 
 void fan_out::walk_later(socket_loop& on, moment::duration after_last) {
@@ -165,7 +167,9 @@ void fan_out::walk(socket_loop& on) {
     const bulletin::mark newest = notices_.newest();
     if (!is_urgent_) on.load().note_broadcast();
     const auto spacing = send_spacing(on);
-    const std::size_t sends_max = spacing == moment::duration::zero() ? asked.size() : spread_slice_sends;
+    const std::size_t sends_max = spacing == moment::duration::zero()
+        ? asked.size()
+        : std::clamp(places_.size() / spread_slices, spread_slice_sends_min, spread_slice_sends_max);
 
     for (; steps_left_ > 0 && sends + encrypted < sends_max && holding < held.size(); --steps_left_, ++cursor_) {
         if (places_.empty()) break;

@@ -28,6 +28,9 @@ public:
     // anything. The others never wait.
     void set_pace(std::chrono::milliseconds pace) { pace_ = pace; }
 
+    // Such a round takes at least this long, so that it is no burst on a network that the sockets share.
+    void set_spread(std::chrono::milliseconds spread) { spread_ = spread; }
+
     // On a busy core, such a round is spread over more time (load_control.hpp), up to this limit. At first it is zero.
     // A higher limit applies only after the next whole round, which can carry a warning.
     void set_interval_limit(std::chrono::milliseconds limit);
@@ -86,6 +89,7 @@ private:
     std::uint32_t round_ = 0;
     bulletin::mark told_ = 0;  // what was newest when the round began: everybody has as much when it ends
     std::chrono::milliseconds pace_{0};
+    std::chrono::milliseconds spread_{0};
     moment next_round_{};
     std::optional<core_timer> rest_;
 

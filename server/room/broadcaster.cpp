@@ -96,8 +96,11 @@ void broadcaster::tell_tally(const std::string& item, round_number number, bool 
         if (!visible) continue;
         if (to == role::voter && !view_changed && !((has_stepped || counts_down) && visible->shows_results()))
             continue;  // it would say nothing new
-        out_.broadcast(to, subject_of(item, number),
-            std::make_shared<const std::string>(core::tally_view(*visible, find_results_)));
+        auto text = std::make_shared<const std::string>(core::tally_view(*visible, find_results_));
+        if (to == role::voter && !view_changed && round->status == item_status::open)
+            out_.broadcast_live_tally(item, subject_of(item, number), std::move(text));
+        else
+            out_.broadcast(to, subject_of(item, number), std::move(text));
         // A final result that comes after its `change`, for example from a slow count.
         if (to == role::voter && !view_changed && round->status == item_status::closed) out_.hurry(to);
     }

@@ -36,7 +36,8 @@ void room::say(member_id from, core::message says, std::int64_t now_ms) {
     if (const auto* wish = std::get_if<core::arrivals_request>(&says))
         return out_.reply(from, admission_.arrivals_answer(who, *wish));
     if (const auto* beat = std::get_if<core::ping>(&says)) return out_.reply(from, core::pong_frame(*beat, now_ms));
-    if (std::holds_alternative<core::rest>(says)) return;  // the affair of its socket: who rests is still here
+    if (std::holds_alternative<core::rest>(says)) return;    // the affair of its socket: who rests is still here
+    if (std::holds_alternative<core::follow>(says)) return;  // handled by its session
     const auto& wrong = std::get<core::bad_message>(says);
     if (!wrong.fatal)
         return out_.reply(

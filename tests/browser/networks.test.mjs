@@ -5,6 +5,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 
+import { agendaOf, poll } from '../support/agenda.mjs';
+import { connect } from '../support/client.mjs';
 import { until } from '../support/until.mjs';
 import { descendants, signal } from './engines/bare.mjs';
 import { agenda } from './room/agenda.mjs';
@@ -130,6 +132,47 @@ inEachEngine(
       assert.deepEqual([frames, rooms().at(-1).connected], [[], 1]);
       await phone.page.eval(becomes, 'visible');
       await phone.seesVote(titles.one);
+    });
+
+    test('gets live tallies only while it shows them', async (t) => {
+      const running = await server(t, agendaOf([poll('one', { results: 'live', batch: 1 })])),
+        desk = await facilitator(t, running),
+        phone = new Phone(await (await place.context(t)).page()),
+        counts = [];
+      phone.page.raw.on('websocket', (socket) =>
+        socket.on('framereceived', ({ payload }) => {
+          const { type, ballots } = JSON.parse(payload);
+          if (type === 'tally' && ballots > 0) counts.push(ballots);
+        }),
+      );
+      const older = await connect(running),
+        seesCount = (count) =>
+          phone.sees(
+            `${count} votes`,
+            (n) => document.querySelector(`.so-far [data-option="a"][data-count="${n}"]`),
+            count,
+          );
+      async function anotherVotes(total) {
+        await (await connect(running)).cast('one', { choice: 'a' });
+        await older.waitFor('the tally', ({ type, ballots }) => type === 'tally' && ballots === total);
+      }
+      await phone.page.open(running.address('phone'));
+      await phone.hearsBy('socket');
+      await desk.act('open', { item: 'one' });
+      await phone.seesPaper();
+      await anotherVotes(1);
+      await anotherVotes(2);
+      assert.deepEqual(counts, []);
+      await phone.votes({ choice: 'a' });
+      await seesCount(3);
+      await anotherVotes(4);
+      await seesCount(4);
+      await phone.takesUp();
+      await anotherVotes(5);
+      await anotherVotes(6);
+      assert.equal(counts.at(-1), 4);
+      await phone.presses('keep');
+      await seesCount(6);
     });
 
     test('without storage says so before the vote, and follows the server when its clock is set', async (t) => {

@@ -20,3 +20,5 @@ set_tests_properties(load PROPERTIES TIMEOUT 600
   ENVIRONMENT "SAWT_PROGRAM=$<TARGET_FILE:sawt>;SAWT_LOAD=$<TARGET_FILE:sawt-load>;RAW_SERVER=$<TARGET_FILE:raw-server>;SAWT_SANITIZE=${SAWT_SANITIZE}")
 add_test(NAME overload COMMAND ${NODE} --test ${CMAKE_CURRENT_SOURCE_DIR}/overload.test.mjs)
 set_tests_properties(overload PROPERTIES TIMEOUT 600 ENVIRONMENT SAWT_PROGRAM=$<TARGET_FILE:sawt>)
+add_test(NAME live_tallies COMMAND ${NODE} --test ${CMAKE_CURRENT_SOURCE_DIR}/live_tallies.test.mjs)
+set_tests_properties(live_tallies PROPERTIES TIMEOUT 120 ENVIRONMENT SAWT_PROGRAM=$<TARGET_FILE:sawt>)

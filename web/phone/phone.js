@@ -317,6 +317,7 @@ function show() {
       }),
     state,
   );
+  session.follow(name === 'vote' && item?.revealed && main.querySelector('.view[data-sent]') ? item.id : '');
   late.get('receipts')?.watch(main, context, state, item?.id);
   for (const extra of extrasIn(late)) extra.decorate?.(main, context, { name, item });
   showFrame(item);

@@ -3,7 +3,7 @@
 
 import { BEAT_MS, socketUrl } from '../shared/socket.js';
 import { createStore } from '../shared/store.js';
-import { BYE, HELLO, RECEIPT, REFUSED, WELCOME } from '../shared/wire.js';
+import { BYE, FOLLOW, HELLO, RECEIPT, REFUSED, WELCOME } from '../shared/wire.js';
 import { groupIn } from './group-view.js';
 import { long_code, namespaceOf, tablet } from './identity.js';
 import { openKept } from './kept.js';
@@ -52,6 +52,7 @@ export function openSession(code, storage, page) {
     shown_token = '',
     card_problem = '',
     full_text = '',
+    followed = '',
     subscribed = false,
     wants_history = false,
     listener = /** @type {((message: Message) => void)|undefined} */ (undefined);
@@ -112,7 +113,7 @@ export function openSession(code, storage, page) {
       ...person(),
       table: storage.get('table') || undefined,
       lang: page.lang(),
-      paced: true,
+      on_demand: true,
       also: asked,
       questions: subscribed || undefined,
       history: wants_history || undefined,
@@ -157,6 +158,7 @@ export function openSession(code, storage, page) {
     storage.set('card', you.card ?? null);
     if (!tablet || !you.card) storage.remove('claim');
     outbox.connected(mine);
+    if (followed) link.send({ type: FOLLOW, item: followed }); // a hello ends it
   }
 
   /** @param {import('./outbox.js').Pending} pending @param {Message} answer */
@@ -217,6 +219,12 @@ export function openSession(code, storage, page) {
     /** @param {(message: Message) => void} hear gets every message of the server from now on */
     listen(hear) {
       listener = hear;
+    },
+    /** @param {string} item the open vote whose live result is on the screen; '' for none */
+    follow(item) {
+      if (item === followed) return;
+      followed = item;
+      link.send({ type: FOLLOW, item });
     },
     /** @param {boolean} wanted whether the server should send the audience questions */
     subscribe(wanted) {

@@ -11,6 +11,7 @@ export const ADDRESS = 'address';
 export const ARRIVALS = 'arrivals'; // also the name of its answer
 export const PING = 'ping';
 export const REST = 'rest';
+export const FOLLOW = 'follow';
 export const ASK = 'ask';
 export const UPVOTE = 'upvote';
 
