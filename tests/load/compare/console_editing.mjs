@@ -68,8 +68,18 @@ function recordKeys() {
   }).observe(preview.body, { subtree: true, characterData: true, childList: true });
 }
 
-/** @param {number} slower the processor is @returns {Promise<{p50: number, p95: number}>} from a key press to the preview, in milliseconds */
-export const consoleTyping = (slower) =>
+/** In the page. Keeps the console from hearing of typing, and copies the text into the preview's heading. */
+function typeMinimally() {
+  const heading = document.querySelector('.projector-frame iframe').contentDocument.querySelector('h1');
+  function copy(event) {
+    event.stopImmediatePropagation();
+    heading.textContent = event.target.value;
+  }
+  addEventListener('input', copy, true);
+}
+
+/** @param {number} slower the processor is @param {boolean} [is_minimal] with the fewest DOM changes @returns {Promise<{p50: number, p95: number}>} from a key press to the preview, in milliseconds */
+export const consoleTyping = (slower, is_minimal = false) =>
   withServers(launchBare, [undefined], async (browser, [server]) => {
     const desk = new Desk(await browser.page()),
       { page } = desk;
@@ -87,6 +97,7 @@ export const consoleTyping = (slower) =>
     await sleep(2000); // fonts load, and the first save ends
     await page.slowed(slower, async () => {
       await page.eval(recordKeys);
+      if (is_minimal) await page.eval(typeMinimally);
       // A space at the end changes nothing in the preview.
       for (const key of SENTENCE.replaceAll(' ', '-')) await Promise.all([page.press(key), sleep(KEY_MS)]);
       await desk.sees('every key has been shown', (count) => globalThis.delays.length === count, SENTENCE.length);

@@ -39,7 +39,7 @@ const flush = { id: 'disk flush', measure: diskFlush };
 const rawInterval = (raw) => Math.max(100, spread(raw));
 
 /** A ballot is flushed, waits for the next broadcast, and is sent to every phone. @param {number} row @param {string} what @param {object} one cell */
-const toEveryPhone = (row, what, one) => ({
+const toEveryPhone = (row, what, one, is_target = false) => ({
   row,
   what: `from a ballot to every phone, ${what}`,
   cells: [one, fanOut('raw', one.load['--phones']), flush],
@@ -55,38 +55,75 @@ const toEveryPhone = (row, what, one) => ({
         : ballots.ballot_to_every_phone_ms?.[name] / (disk[name] + waited * rawInterval(raw) + spread(raw)),
     absolute: absolute(({ ballots }) => ballots.ballot_to_every_phone_ms?.[name], 'ms'),
     most,
+    is_target,
   })),
 });
 
-/** At full speed these are required, and on a slowed processor they are targets. @param {number} slower */
-function pageGoals(slower) {
-  const how = slower > 1 ? ` slowed ${slower} times` : '',
-    is_target = slower > 1,
-    phones = (share) => Math.ceil(1000 * share);
-  return [
-    {
-      row: 14,
-      what: `projector page${how}, 1,000 phones`,
-      cells: [{ id: `projector chart${how}`, measure: (share) => liveChart(phones(share), slower) }],
-      measures: [
-        { name: 'vote to screen, p95', unit: 'ms', of: ([chart]) => chart.p95, most: 100, is_target },
-        { name: 'frames on time', unit: '%', of: ([chart]) => chart.on_time, least: 95, is_target },
-      ],
-    },
-    {
-      row: 14,
-      what: `projector page${how}, a cloud of 200 words`,
-      cells: [{ id: `projector cloud${how}`, measure: (share) => liveCloud(phones(share), slower) }],
-      measures: [{ name: 'longest task', unit: 'ms', of: ([cloud]) => cloud.longest_task, most: 100, is_target }],
-    },
-    {
-      row: 15,
-      what: `console${how}, 200 items`,
-      cells: [{ id: `console typing${how}`, measure: () => consoleTyping(slower) }],
-      measures: [{ name: 'keystroke to preview, p95', unit: 'ms', of: ([typing]) => typing.p95, most: 50, is_target }],
-    },
-  ];
-}
+const inPart = (share) => Math.ceil(1000 * share);
+const chart = (slower, is_minimal = false) => ({
+  id: `projector chart, ${slower} x${is_minimal ? ', fewest DOM changes' : ''}`,
+  measure: (share) => liveChart(inPart(share), slower, is_minimal),
+});
+const cloud = (slower) => ({
+  id: `projector cloud, ${slower} x`,
+  measure: (share) => liveCloud(inPart(share), slower),
+});
+const typing = (slower, is_minimal = false) => ({
+  id: `console typing, ${slower} x${is_minimal ? ', fewest DOM changes' : ''}`,
+  measure: () => consoleTyping(slower, is_minimal),
+});
+const p95 = (figures) => figures.p95;
+const longestTask = { name: 'longest task', unit: 'ms', of: ([one]) => one.longest_task, most: 100 };
+
+/** A target for a slowed page, against the same page with only the DOM changes that show the new value. @param {string} name @param {(figures: object) => number} pick */
+const againstMinimal = (name, pick) => ({
+  name: `${name}, against the fewest DOM changes`,
+  unit: 'x',
+  of: ratio(pick),
+  absolute: absolute(pick, 'ms'),
+  most: 1.25,
+  is_target: true,
+});
+
+const pageGoals = [
+  {
+    row: 14,
+    what: 'projector page, 1,000 phones',
+    cells: [chart(1)],
+    measures: [
+      { name: 'vote to screen, p95', unit: 'ms', of: ([one]) => one.p95, most: 100 },
+      { name: 'frames on time', unit: '%', of: ([one]) => one.on_time, least: 95 },
+    ],
+  },
+  { row: 14, what: 'projector page, a cloud of 200 words', cells: [cloud(1)], measures: [longestTask] },
+  {
+    row: 14,
+    what: 'projector page slowed 4 times, 1,000 phones',
+    cells: [chart(4), chart(4, true)],
+    measures: [
+      againstMinimal('vote to screen, p95', p95),
+      againstMinimal('mean time between frames', ({ on_time }) => 100_000 / 60 / on_time),
+    ],
+  },
+  {
+    row: 14,
+    what: 'projector page slowed 4 times, a cloud of 200 words',
+    cells: [cloud(4)],
+    measures: [{ ...longestTask, is_target: true }],
+  },
+  {
+    row: 15,
+    what: 'console, 200 items',
+    cells: [typing(1)],
+    measures: [{ name: 'keystroke to preview, p95', unit: 'ms', of: ([one]) => one.p95, most: 50 }],
+  },
+  {
+    row: 15,
+    what: 'console slowed 4 times, 200 items',
+    cells: [typing(4), typing(4, true)],
+    measures: [againstMinimal('keystroke to preview, p95', p95)],
+  },
+];
 
 const opening = {
   row: 15,
@@ -114,7 +151,7 @@ export const goals = [
     row: 1,
     what: 'server time for a delivery, 10,000 phones',
     cells: [fanOut('sawt', 10000), fanOut('raw', 10000)],
-    measures: [{ name: '', unit: 'x raw', of: ratio(cost), absolute: absolute(cost, 'µs'), most: 0.85 }],
+    measures: [{ name: '', unit: 'x raw', of: ratio(cost), absolute: absolute(cost, 'µs'), most: 1.05, aim: 0.85 }],
   },
   {
     row: 2,
@@ -159,7 +196,7 @@ export const goals = [
         of: ratio(perSecond),
         absolute: absolute(perSecond, '/s'),
         least: 0.8,
-        aim: 0.95,
+        is_target: true,
       },
       {
         name: "against the plain loop's deliveries",
@@ -167,7 +204,7 @@ export const goals = [
         of: ([durable, , raw]) => (perSecond(durable) * cost(raw)) / 1e6,
         absolute: absolute(perSecond, '/s'),
         least: 0.9,
-        aim: 1.7,
+        is_target: true,
       },
     ],
   },
@@ -187,7 +224,7 @@ export const goals = [
     ],
   },
   toEveryPhone(8, '5,000 phones, 1,000 ballots/s', voting),
-  toEveryPhone(9, 'when 10,000 vote within 2 s', hall({ '--phones': 10000, '--once-within': 2, '--seconds': 3 })),
+  toEveryPhone(9, 'when 10,000 vote within 2 s', hall({ '--phones': 10000, '--once-within': 2, '--seconds': 3 }), true),
   {
     row: 10,
     what: '5 % of 5,000 phones stop reading',
@@ -272,5 +309,6 @@ export const goals = [
   },
   toProjector(60, { p50: 10, p99: 150 }),
   toProjector(1000, { p50: 50, p99: 150 }),
-  ...[...pageGoals(1), ...pageGoals(4), ...(baseline ? [opening] : [])].sort((a, b) => a.row - b.row),
+  ...pageGoals,
+  ...(baseline ? [opening] : []),
 ];

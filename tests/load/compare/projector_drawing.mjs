@@ -42,11 +42,36 @@ function startRecording() {
   })();
 }
 
+/** In the page. Keeps tallies and turnout from it, and sets each bar's length and number once a frame. */
+function drawMinimally() {
+  const parse = JSON.parse,
+    rows = [...document.querySelectorAll('#wall [data-option][data-count]')];
+  let scores = null;
+  function draw() {
+    const most = Math.max(1, ...Object.values(scores));
+    for (const row of rows) {
+      const count = String(scores[row.dataset.option]);
+      row.querySelector('rect.fill').parentNode.style.transform = `translateX(${(800 * count) / most}px)`;
+      if (row.dataset.count !== count) row.dataset.count = [...row.querySelectorAll('text')].at(-1).textContent = count;
+    }
+    scores = null;
+  }
+  JSON.parse = (text) => {
+    const message = parse(text);
+    if (message.type === 'tally') {
+      if (!scores) requestAnimationFrame(draw);
+      scores = message.result.scores;
+    }
+    return message.type === 'tally' || message.type === 'room' ? { type: 'beat', now: message.now } : message;
+  };
+}
+
 /**
  * @param {object} fields of the vote @param {object[]} ballots one for each phone @param {number} slower the processor is
+ * @param {boolean} [is_minimal] the bars get the fewest DOM changes
  * @returns {Promise<{sent: number[], frames: number[], painted: {at: number, votes: number}[], tasks: number[]}>} times by the machine's clock
  */
-async function recordVote(fields, ballots, slower) {
+async function recordVote(fields, ballots, slower, is_minimal = false) {
   const item = { id: 'vote', kind: 'vote', results: 'live', batch: 1, ...fields };
   const server = await Server.start({ sawt: 1, sample: true, title: 'Sample', languages: ['ar'], items: [item] });
   const browser = await launchBare();
@@ -64,12 +89,13 @@ async function recordVote(fields, ballots, slower) {
     const sent = [];
     await stage.page.slowed(slower, async () => {
       await stage.page.eval(startRecording);
+      if (is_minimal) await stage.page.eval(drawMinimally);
       await paced(ballots.length / SECONDS, SECONDS, (at) => {
         if (at >= ballots.length) return null;
         sent.push(Date.now());
         return phones[at].request({ type: 'cast', item: item.id, round: 1, ballot: ballots[at] });
       });
-      await seesVoted(stage, item, ballots.length);
+      if (!is_minimal) await seesVoted(stage, item, ballots.length);
       await sleep(1000); // the last update is drawn
     });
     return { sent, ...(await stage.page.eval(() => globalThis.record)) };
@@ -79,8 +105,8 @@ async function recordVote(fields, ballots, slower) {
   }
 }
 
-/** @param {number} phones @param {number} slower @returns {Promise<{p95: number, on_time: number}>} in milliseconds, and in percent */
-export async function liveChart(phones, slower) {
+/** @param {number} phones @param {number} slower @param {boolean} [is_minimal] @returns {Promise<{p95: number, on_time: number}>} in milliseconds, and in percent */
+export async function liveChart(phones, slower, is_minimal = false) {
   const options = labelsOf(8, false).map((text, at) => ({ id: `o${at}`, text }));
   const ballots = Array.from({ length: phones }, (_, at) => ({
     choice: `o${Math.floor(options.length * fraction('choice', at) ** 2)}`,
@@ -89,6 +115,7 @@ export async function liveChart(phones, slower) {
     { title: titleOf('choose', false), method: 'plurality', options },
     ballots,
     slower,
+    is_minimal,
   );
   if (painted.at(-1).votes !== phones) throw new Error(`the chart shows ${painted.at(-1).votes} of ${phones} votes`);
   const delays = sent.map((at, before) => painted.find(({ votes }) => votes > before).at - at).sort((a, b) => a - b);
