@@ -21,12 +21,13 @@ struct language_facts {
     bool takes_arabic_indic = false;  // where a workshop asks for these digits
     std::string_view plural_forms;    // read by `plural_of`
     bool is_partial = false;          // it lacks a message of the phone or the projector
+    bool has_documents = false;       // documents and explanations can be worded in it
 };
 
 // Those whose catalogues are complete. The functions below that take or give codes know only these.
 std::span<const language_facts> languages();
 
-// `languages()`, followed by those that have messages only for participants and the projector.
+// `languages()`, followed by those that have no messages for the console.
 std::span<const language_facts> catalogues();
 bool is_complete(language one);
 

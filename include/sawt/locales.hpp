@@ -47,6 +47,15 @@ struct reader_language {
 // and messages come from the workshop's other languages, and then from English.
 reader_language reader_of(std::string_view wish, std::span<const std::string> workshop_languages);
 
+// The workshop's languages, and then English if one of them has no complete catalogue.
+std::vector<std::string> document_languages(std::span<const std::string> workshop_languages);
+
+// The catalogue of a reader's documents and explanations.
+language wording_of(const reader_language& reader);
+
+// The tag whose numbers and dates go with that wording: the reader's own if it is the same language.
+std::string wording_tag(const reader_language& reader);
+
 // The wording under the first of these keys that the text has; else its first.
 std::string_view text_in(const local_text& text, std::span<const std::string> keys);
 

@@ -33,14 +33,13 @@ voice::voice(std::string_view code, std::span<const std::string> workshop_langua
     time_zone zone, const text_translations* translations)
     : code_(code),
       is_right_to_left_(locale_of(code).is_right_to_left),
-      style_(style_of(code, arabic_indic_digits)),
       zone_(std::move(zone)),
       translations_(translations) {
     reader_language reader = reader_of(code, workshop_languages);
+    in_ = wording_of(reader);
+    wording_tag_ = locale_of(code).catalogue == in_ ? code_ : wording_tag(reader);
+    style_ = style_of(wording_tag_, arabic_indic_digits);
     text_keys_ = std::move(reader.texts);
-    in_ = reader.messages.back();
-    // Arabic-Indic digits would turn the words around them in a left-to-right sentence.
-    if (style_.arabic_indic && !is_wording_right_to_left()) style_ = style_of("en", false);
 }
 
 std::string voice::text(const local_text& written) const {
@@ -101,8 +100,7 @@ std::string voice::date(utc_seconds at) const {
 }
 
 std::string voice::date(std::chrono::year_month_day day, date_length length) const {
-    const std::string text =
-        digits(date_text(has_dates(code_) ? std::string_view(code_) : facts_of(in_).code, day, length));
+    const std::string text = digits(date_text(wording_tag_, day, length));
     return has_wording_in_other_direction() ? isolated(text) : text;
 }
 

@@ -38,8 +38,8 @@ using time_zone = std::function<std::int64_t(utc_seconds)>;
 
 class voice {
 public:
-    // The workshop's texts, numbers, dates and the layout follow `code`. The document's own wording is that of the
-    // nearest complete catalogue; see `reader_of`. `translations` must outlive it.
+    // The workshop's texts and the layout follow `code`. The document's own wording, with its numbers and dates, is
+    // that of `wording_of`. `translations` must outlive it.
     voice(std::string_view code, std::span<const std::string> workshop_languages, bool arabic_indic_digits,
         time_zone zone = nullptr, const text_translations* translations = nullptr);
 
@@ -86,6 +86,7 @@ public:
 
 private:
     std::string code_;
+    std::string wording_tag_;
     std::vector<std::string> text_keys_;
     sawt::language in_{};
     bool is_right_to_left_;

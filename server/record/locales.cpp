@@ -168,6 +168,27 @@ reader_language reader_of(std::string_view wish, std::span<const std::string> wo
     return reader;
 }
 
+std::vector<std::string> document_languages(std::span<const std::string> workshop_languages) {
+    std::vector<std::string> all(workshop_languages.begin(), workshop_languages.end());
+    const auto lacks_catalogue = [](const std::string& tag) {
+        const auto catalogue = locale_of(tag).catalogue;
+        return !catalogue || !is_complete(*catalogue);
+    };
+    if (std::any_of(all.begin(), all.end(), lacks_catalogue) && !best_match("en", all)) all.emplace_back("en");
+    return all;
+}
+
+language wording_of(const reader_language& reader) {
+    for (const language one : reader.messages)
+        if (facts_of(one).has_documents) return one;
+    return reader.messages.back();
+}
+
+std::string wording_tag(const reader_language& reader) {
+    const language wording = wording_of(reader);
+    return locale_of(reader.tag).catalogue == wording ? reader.tag : std::string(facts_of(wording).code);
+}
+
 std::string_view text_in(const local_text& text, std::span<const std::string> keys) {
     for (const std::string& key : keys)
         for (const auto& [language, wording] : text.by_language)

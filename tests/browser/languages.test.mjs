@@ -146,7 +146,7 @@ inEachEngine(
 
       await entersMode(desk, 'results');
       await desk.picks(field('document-language'), 'fa');
-      await seesText(desk, 'عباراتها الثابتة وشرح النتائج فلغتها \u2068الإنجليزية');
+      await seesText(desk, 'ترجمة آلية لم يراجعها ناطق أصلي باللغة. اقرأها قبل توقيعها');
       const asked = desk.page.raw.waitForRequest(/minutes\.docx\?lang=fa\b/);
       await desk.click('[data-act="download-plan"]');
       assert.equal((await (await asked).response()).status(), 200);

@@ -8,7 +8,7 @@ import { termOf } from '../../web/recount/methods/count.js';
 import { replay } from '../../web/recount/replay.js';
 import { describeVotes } from '../../web/recount/results.js';
 import { bareForm } from '../../web/shared/same_form.js';
-import { CATALOGUES, LANGS, wordsOf } from '../../web/words/books.js';
+import { CATALOGUES, LANGS, documentBooks, wordsOf } from '../../web/words/books.js';
 import { kindsAgenda } from '../browser/room/kinds.mjs';
 import { bytes } from '../browser/room/taken_home.mjs';
 import { agendaOf, poll } from '../support/agenda.mjs';
@@ -203,7 +203,7 @@ test('a vote in another language follows its spelling by default, also when a re
   );
 });
 
-test('documents have the language’s direction, numbers, dates and fonts, and their wording in the nearest complete one', async (t) => {
+test('documents have the language’s direction, numbers, dates, fonts and wording', async (t) => {
   const languages = ['fa', 'tr', 'zh-Hans', 'hi', 'fr'],
     title = { fa: 'کارگاه', tr: 'Çalıştay', 'zh-Hans': '研讨会', hi: 'कार्यशाला' };
   const desk = await hold(t, agendaOf([poll('one', { decides: true })], { languages, title }));
@@ -219,14 +219,8 @@ test('documents have the language’s direction, numbers, dates and fonts, and t
   assert.match(persian, /<html lang="fa" dir="rtl">[^]*کارگاه[^]*۷۵٪/);
   assert.match(turkish, /<html lang="tr" dir="ltr">[^]*Çalıştay[^]*%75/);
   assert.match(turkish, /\d (Ocak|Şubat|Mart|Nisan|Mayıs|Haziran|Temmuz|Ağustos|Eylül|Ekim|Kasım|Aralık) \d{4}/);
-  for (const report of [persian, turkish]) assert.ok(report.includes(wordsOf('report').fr.decided));
-
-  const paragraphs = (await partOf('plan.docx?lang=fa', 'word/document.xml')).split('</w:p>'),
-    with_numbers = paragraphs.filter((xml) => /<w:t [^>]*>[۰-۹]+ \p{Script=Latin}/u.test(xml));
-  assert.ok(
-    with_numbers.length > 0 && !with_numbers.some((xml) => xml.includes('<w:bidi/>')),
-    'French runs from the left',
-  );
+  assert.ok(persian.includes(documentBooks.get('fa').report.decided));
+  assert.ok(turkish.includes(documentBooks.get('tr').report.decided));
   assert.match(await partOf('plan.docx?lang=fa', 'word/styles.xml'), /w:bidi="fa"/);
   assert.match(await partOf('plan.docx?lang=hi', 'word/styles.xml'), /w:cs="Nirmala UI"[^]*w:bidi="hi"/);
   assert.match(
@@ -241,4 +235,40 @@ test('documents have the language’s direction, numbers, dates and fonts, and t
       names.some((name) => name.endsWith(`/plan-${lang}.docx`)),
       lang,
     );
+});
+
+/** A closed vote of three to one. */
+async function decide(t, languages) {
+  const desk = await hold(t, agendaOf([poll('one', { decides: true })], { languages }));
+  await desk.act('open', { item: 'one' });
+  await castAll(
+    'one',
+    [...'aaab'].map((choice) => ({ choice })),
+  );
+  await desk.act('close', { item: 'one' });
+}
+
+test('a Turkish workshop has Turkish explanations, and English documents on request', async (t) => {
+  await decide(t, ['tr']);
+  const turkish = await running.read('report.html?lang=tr'),
+    english = await running.read('report.html?lang=en');
+  assert.match(english, /<html lang="en"[^]*75%[^]*comes first/);
+  assert.doesNotMatch(english, /%75/);
+  assert.doesNotMatch(turkish, /comes first/);
+  assert.ok((await partOf('plan.docx?lang=en', 'word/document.xml')).includes(wordsOf('report').en.document_minutes));
+});
+
+test('a language without a catalogue gets the wording of another, with that one’s numbers, dates and direction', async (t) => {
+  await decide(t, ['ps', 'fr']);
+  const report = await running.read('report.html?lang=ps');
+  assert.match(report, /<html lang="ps" dir="rtl">[^]*75\s%/);
+  assert.match(report, /\d (janv|févr|mars|avr|mai|juin|juil|août|sept|oct|nov|déc)\p{L}* \d{4}/u);
+  assert.doesNotMatch(report.replace(/<style>.*<\/style>/su, ''), /[۰-۹]/);
+  const with_numbers = (await partOf('plan.docx?lang=ps', 'word/document.xml'))
+    .split('</w:p>')
+    .filter((xml) => /<w:t [^>]*>\d+ \p{Script=Latin}/u.test(xml));
+  assert.ok(
+    with_numbers.length > 0 && !with_numbers.some((xml) => xml.includes('<w:bidi/>')),
+    'French runs from the left',
+  );
 });

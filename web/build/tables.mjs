@@ -4,13 +4,20 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { CATALOGUES, LANGS, bookOf, books, needsFallback, wordsOf } from '../words/books.js';
+import { CATALOGUES, LANGS, bookOf, books, documentBooks, needsFallback, wordsOf } from '../words/books.js';
 import { languageFacts, languageTags, regionalTags } from '../words/cldr.js';
 import { writeIfChanged } from './embed.mjs';
 import { dateTable, localeTable, numberStyle } from './locale_tables.mjs';
 
 const CATEGORIES = ['zero', 'one', 'two', 'few', 'many', 'other']; // as `sawt::plural` counts them
 const REPORT = 'phone/scores+core+result+swot+pages+methods+pictures+loose_ends+reasons+report'; // a word that pages and report share stands in their sections
+
+/** The tables of documents have a row for each catalogue. It is English where the catalogue has no wording for documents. @param {string} lang */
+const wordingOf = (lang) => (documentBooks.has(lang) ? lang : 'en');
+const WORDINGS = CATALOGUES.map(wordingOf);
+const documentWords = (/** @type {string} */ sections) =>
+  wordsOf(sections, [...documentBooks.keys()], (lang) => documentBooks.get(lang) ?? {});
+const identifier = (/** @type {string} */ lang) => lang.replaceAll('-', '_');
 
 /** All six: `zero` is for none at all, and that of the number 0 where a text says nothing special of it. @param {any} text @param {string} lang */
 const formsOf = (text, lang) => {
@@ -26,7 +33,7 @@ const file = (/** @type {string} */ header, /** @type {string} */ space, /** @ty
 /**
  * The plural categories of a language, as digits: of the whole numbers below 100, and of those from 100 on by their last two digits; then
  * the same for numbers with decimals, and at last that of whole millions. That no language needs more is looked at with some thousand numbers.
- * The server uses a partial catalogue only with whole numbers.
+ * Only documents have numbers with decimals.
  * @param {string} lang
  */
 function pluralsOf(lang) {
@@ -41,7 +48,7 @@ function pluralsOf(lang) {
       [n + 0.5, table[200 + place(n)]],
       [n + 0.25, table[200 + place(n)]],
     ])
-      if (category(number) !== found && (LANGS.includes(lang) || Number.isInteger(number)))
+      if (category(number) !== found && (documentBooks.has(lang) || Number.isInteger(number)))
         throw new Error(`web/build/tables.mjs: the plural forms of ${lang} need a larger table (${number})`);
   table[0] = CATEGORIES.indexOf('zero'); // which texts have for none, whatever the category of 0
   return table.join('');
@@ -52,16 +59,19 @@ function languages() {
   const rows = CATALOGUES.map((lang) => {
     const facts = languageFacts(lang),
       numbers = numberStyle(facts, lang === 'ar' ? 'latn' : facts.digits);
-    return `    ${list([quoted(lang), String(facts.direction === 'rtl'), numbers, String(lang === 'ar'), quoted(pluralsOf(lang)), String(needsFallback(lang))])},\n`;
+    return `    ${list([quoted(lang), String(facts.direction === 'rtl'), numbers, String(lang === 'ar'), quoted(pluralsOf(lang)), String(needsFallback(lang)), String(documentBooks.has(lang))])},\n`;
   });
   return `constexpr std::size_t complete_count = ${LANGS.length};\nconstexpr language_facts all[]{\n${rows.join('')}};\n`;
 }
 
 /** The other half of server/record/explain/language.hpp. */
 function explanations() {
-  const parts = LANGS.map((lang) => {
-    const { explain, phrases, lists } = /** @type {any} */ (books.get(lang));
-    const lines = Object.entries(explain).map(([key, text]) => `    {say::${key}, ${quoted(text)}},\n`);
+  const parts = [...documentBooks].map(([lang, book]) => {
+    const { explain, phrases, lists } = /** @type {any} */ (book),
+      name = identifier(lang);
+    const lines = Object.keys(books.get('en')?.explain ?? {}).map(
+      (key) => `    {say::${key}, ${quoted(explain[key])}},\n`,
+    );
     const forms = Object.entries(phrases)
       .sort(([a], [b]) => (a < b ? -1 : 1))
       .map(([key, text]) => {
@@ -72,11 +82,12 @@ function explanations() {
     );
     const quotes = lists.name.split('{name}').map(quoted);
     return {
-      tables: `constexpr auto lines_${lang} = by_say({\n${lines.join('')}});\nconstexpr phrase phrases_${lang}[]{\n${forms.join('')}};\n`,
-      row: `    {lines_${lang}, phrases_${lang}, ${quotes.join(', ')}, {${list(joints)}}},\n`,
+      lang,
+      tables: `constexpr auto lines_${name} = by_say({\n${lines.join('')}});\nconstexpr phrase phrases_${name}[]{\n${forms.join('')}};\n`,
+      row: `    {lines_${name}, phrases_${name}, ${quotes.join(', ')}, {${list(joints)}}},\n`,
     };
   });
-  const books_of = `constexpr book books[]{\n${parts.map(({ row }) => row).join('')}};\n`;
+  const books_of = `constexpr book books[]{\n${WORDINGS.map((wanted) => parts.find(({ lang }) => lang === wanted)?.row).join('')}};\n`;
   const body = `namespace {\n\n${parts.map(({ tables }) => tables).join('\n')}\n${books_of}\n}  // namespace\n`;
   return file(
     'server/record/explain/language.hpp',
@@ -135,7 +146,7 @@ const RESERVED = [
 
 /** The words that the report can say, by the namespaces of their names: those whose holes the program can fill. */
 const spoken = Object.entries({ words: REPORT, 'words::read_me': 'read_me' }).map(([space, sections]) => {
-  const texts = wordsOf(sections);
+  const texts = documentWords(sections);
   const fits = (/** @type {string} */ key) => {
     const text = texts[LANGS[0]][key];
     const names = new Set([...JSON.stringify(text).matchAll(/\{(\w+)\}/g)].map(([, name]) => name));
@@ -165,17 +176,19 @@ function reportNames() {
 
 /** The sections that results and notices use, by key: the server says which text with what in its holes, the report in which language. */
 function sheetTexts() {
-  const texts = wordsOf('sheet+notices+notice_details'),
+  const texts = documentWords('sheet+notices+notice_details'),
     keys = Object.keys(texts[LANGS[0]]).sort();
   const forms = (/** @type {string | Record<string, string>} */ text) =>
     list(CATEGORIES.map((one) => quoted(typeof text === 'string' ? text : (text[one] ?? text.other))));
-  return keys.map((key) => `    {${quoted(key)}, ${list(LANGS.map((lang) => forms(texts[lang][key])))}},\n`).join('');
+  return keys
+    .map((key) => `    {${quoted(key)}, ${list(WORDINGS.map((lang) => forms(texts[lang][key])))}},\n`)
+    .join('');
 }
 
 /** The other half of server/export/voice.hpp: the texts, and the words by name. */
 function reportTexts() {
   const rows = (/** @type {'plain'|'counted'} */ kind, /** @type {(text: any, lang: string) => string} */ write) =>
-    LANGS.map((lang) => {
+    WORDINGS.map((lang) => {
       const all = spoken.flatMap((one) => one[kind].map((key) => `        ${write(one.texts[lang][key], lang)},\n`));
       return `    {\n${all.join('')}    },\n`;
     }).join('');
@@ -194,7 +207,7 @@ ${rows('counted', (text, lang) => list(formsOf(text, lang)))}};
 
 struct sheet_row {
     std::string_view key;
-    std::string_view texts[${LANGS.length}][${CATEGORIES.length}];
+    std::string_view texts[${WORDINGS.length}][${CATEGORIES.length}];
 };
 
 constexpr sheet_row sheet_rows[]{

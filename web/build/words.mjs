@@ -47,7 +47,7 @@ const wordsPlugin = (contentOf) => ({
 /** With the complete catalogues. @param {Set<string>} [asked] learns which sections the page asks for */
 export const pageWords = (asked = new Set()) =>
   wordsPlugin((sections) => {
-    if (sections === 'language') return wordsOf(sections);
+    if (sections === 'language' || sections === 'documents') return wordsOf(sections);
     if (sections === AMOUNTS) return wordsOf(sections, LANGS);
     for (const section of sections.split('+')) asked.add(section);
     return Object.fromEntries(LANGS.map((lang) => [lang, textsOf(sections, lang)]));

@@ -9,6 +9,7 @@ import { fetchWith } from '../shared/shown_key.js';
 import { itemsInOrder } from '../shared/store.js';
 import { progressId, receive, watchPreparation } from './download_progress.js';
 import { printReport } from './print_report.js';
+import { offeredLanguages } from './wording_note.js';
 
 /** @typedef {'jsonl'|'csv'|'xlsx'|'report'|'plan'|'minutes'|'slides'|'pdf'|'archive'|'agenda'} Format */
 /** @typedef {(progress: import('./download_progress.js').Progress) => void} Report */
@@ -101,11 +102,11 @@ export function createDownloads({ code, key, i18n }) {
  * @param {import('../shared/store.js').State} state @param {{lang: string}} i18n @returns {readonly string[]}
  */
 export const documentLanguages = ({ workshop }, { lang }) =>
-  workshop?.languages.some((one) => !LANGS.includes(one)) ? workshop.languages : [lang];
+  workshop?.languages.some((one) => !LANGS.includes(one)) ? offeredLanguages(workshop.languages) : [lang];
 
 /** A file is in the workshop's first language if it does not have the wanted one. @param {import('../shared/store.js').State} state @param {string} wanted */
 const languageOf = ({ workshop }, wanted) =>
-  workshop?.languages.find((lang) => lang === wanted) ?? workshop?.languages[0] ?? wanted;
+  offeredLanguages(workshop?.languages ?? []).find((lang) => lang === wanted) ?? workshop?.languages[0] ?? wanted;
 
 /** @param {string} text */
 function problemIn(text) {

@@ -1,14 +1,26 @@
-// Says in which language a document's own wording is, when that is not the document's language.
+// The languages that documents can be downloaded in, and what to know about their wording.
 
+import { words as wordings } from '#words/documents';
 import { bestMatch, nameIn } from '../shared/language_choice.js';
 import { LANGS } from '../shared/languages.js';
 
+/** As `document_languages` in sawt/locales.hpp. @param {readonly string[]} languages of the workshop @returns {readonly string[]} */
+export const offeredLanguages = (languages) =>
+  languages.some((lang) => !bestMatch([lang], LANGS)) && !bestMatch(['en'], languages)
+    ? [...languages, 'en']
+    : languages;
+
 /**
  * @param {import('../shared/i18n.js').I18n} i18n @param {readonly string[]} languages of the workshop @param {string} lang of the document
- * @returns {string} empty if that language has a complete catalogue
+ * @returns {string} whether the wording is in another language, and whether it is a machine translation; empty if neither
  */
 export function wordingNote(i18n, languages, lang) {
-  if (bestMatch([lang], LANGS)) return '';
-  const wording = bestMatch(languages, LANGS) ?? 'en';
-  return i18n.t('file_wording', { language: nameIn(wording, i18n.lang) ?? wording });
+  const wording = bestMatch([lang, ...languages], Object.keys(wordings)) ?? 'en',
+    language = nameIn(wording, i18n.lang) ?? wording;
+  return [
+    !bestMatch([lang], [wording]) && i18n.t('file_wording', { language }),
+    !LANGS.includes(wording) && i18n.t('file_machine_wording', { language }),
+  ]
+    .filter(Boolean)
+    .join(' ');
 }

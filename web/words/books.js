@@ -109,7 +109,7 @@ function read(lang) {
 export const books = new Map(LANGS.map((lang) => [lang, read(lang)]));
 const english = /** @type {Book} */ (books.get('en'));
 
-/** The sections that phones, the projector and printed cards use. Only these are taken from a partial catalogue. */
+/** The sections that phones, the projector and printed cards use. Pages take only these from a partial catalogue. */
 export const ROOM_SECTIONS = Object.keys(english).filter((name) =>
   /^(phone.*|markup|core|result|sheet|notices|swot|pages|methods|plain|wall|costs|plan|stage|pictures|loose_ends|scales|project_detail|covers|reasons|cards|refusals|transport)$/.test(
     name,
@@ -119,14 +119,30 @@ export const ROOM_SECTIONS = Object.keys(english).filter((name) =>
 /** @param {Book} book @returns {Book} */
 const roomSectionsOf = (book) => Object.fromEntries(ROOM_SECTIONS.map((name) => [name, book[name] ?? {}]));
 
-/** Every other file in this folder, and the pseudo-language. @type {Map<string, Book>} */
+/** Every other file in this folder. */
+const otherFiles = readdirSync(new URL('.', import.meta.url))
+  .flatMap((name) => /^(.+)\.json$/.exec(name)?.[1] ?? [])
+  .filter((lang) => !LANGS.includes(lang))
+  .sort()
+  .map((lang) => /** @type {const} */ ([lang, read(lang)]));
+
+/** Those files, and the pseudo-language. @type {Map<string, Book>} */
 export const partialBooks = new Map([
-  ...readdirSync(new URL('.', import.meta.url))
-    .flatMap((name) => /^(.+)\.json$/.exec(name)?.[1] ?? [])
-    .filter((lang) => !LANGS.includes(lang))
-    .sort()
-    .map((lang) => /** @type {const} */ ([lang, roomSectionsOf(read(lang))])),
+  ...otherFiles.map(([lang, book]) => /** @type {const} */ ([lang, roomSectionsOf(book)])),
   [PSEUDO_LANGUAGE, pseudoCatalogue(roomSectionsOf(english))],
+]);
+
+/** The sections that only documents and explanations use. */
+export const DOCUMENT_SECTIONS = ['report', 'read_me', 'notice_details', 'explain', 'phrases', 'lists'];
+
+/** @param {Book} book @returns {Book} */
+const completed = (book) =>
+  Object.fromEntries(Object.entries(english).map(([name, texts]) => [name, { ...texts, ...book[name] }]));
+
+/** The catalogues that documents can be worded in: those with a section `report`. English fills their gaps. @type {Map<string, Book>} */
+export const documentBooks = new Map([
+  ...books,
+  ...otherFiles.flatMap(([lang, book]) => (book.report ? [/** @type {const} */ ([lang, completed(book)])] : [])),
 ]);
 
 /** The languages of all catalogues, the complete ones first. */
@@ -145,7 +161,7 @@ export function faultsOfPartial(lang, book) {
   const categories = new Intl.PluralRules(lang).resolvedOptions().pluralCategories;
   return Object.entries(book).flatMap(([section, texts]) =>
     Object.entries(texts).flatMap(([key, text]) => {
-      const original = english[section][key],
+      const original = english[section]?.[key],
         needed = categories.filter((form) => form === 'other' || (typeof text !== 'string' && form in text));
       // A message that English no longer has is never shown.
       const faults = original ? [...faultsIn(text, needed), ...differences(text, original, 'en.json')] : [];
@@ -155,7 +171,17 @@ export function faultsOfPartial(lang, book) {
   );
 }
 
-const faults = [...faultsOf(books), ...[...partialBooks].flatMap(([lang, book]) => faultsOfPartial(lang, book))];
+/** @param {string} lang @param {Book} book @returns {string[]} */
+const missingPhrases = (lang, { explain, phrases }) =>
+  [...JSON.stringify(explain).matchAll(HOLE)].flatMap(([, , phrase = '*']) =>
+    phrase.startsWith('*') || phrase in phrases ? [] : `web/words/${lang}.json: "${phrase}" in "phrases" is missing`,
+  );
+
+const faults = [
+  ...faultsOf(books),
+  ...otherFiles.flatMap(([lang, book]) => faultsOfPartial(lang, book)),
+  ...[...documentBooks].flatMap(([lang, book]) => missingPhrases(lang, book)),
+];
 if (faults.length > 0) throw new Error(faults.join('\n'));
 
 /** Whether a phone or the projector can need a message that the catalogue lacks. @param {string} lang */
@@ -166,14 +192,15 @@ export const needsFallback = (lang) =>
 
 /**
  * What a module gets that imports `#words/core+stage`: the texts of these sections, by language; a later section's where two have one key.
- * `language` is no section, but the facts of each language.
- * @param {string} sections @param {readonly string[]} [langs] @returns {Record<string, Record<string, any>>}
+ * `language` is no section, but the facts of each language. `documents` has the languages that documents can be worded in as its keys.
+ * @param {string} sections @param {readonly string[]} [langs] @param {(lang: string) => Book} [from] @returns {Record<string, Record<string, any>>}
  */
-export function wordsOf(sections, langs = LANGS) {
+export function wordsOf(sections, langs = LANGS, from = bookOf) {
   if (sections === 'language')
     return Object.fromEntries(
       langs.map((lang) => [lang, { ...languageFacts(lang), ...(needsFallback(lang) && { is_partial: true }) }]),
     );
+  if (sections === 'documents') return Object.fromEntries([...documentBooks.keys()].map((lang) => [lang, {}]));
   const names = sections.split('+');
   for (const name of names) if (!(name in english)) throw new Error(`the books of words have no section "${name}"`);
   /** A later section's English text replaces an earlier section's translation. @param {Book} book */
@@ -181,5 +208,5 @@ export function wordsOf(sections, langs = LANGS) {
     const entries = names.flatMap((name) => Object.keys(english[name]).map((key) => [key, book[name]?.[key]]));
     return Object.fromEntries(Object.entries(Object.fromEntries(entries)).filter(([, text]) => text !== undefined));
   };
-  return Object.fromEntries(langs.map((lang) => [lang, merged(bookOf(lang))]));
+  return Object.fromEntries(langs.map((lang) => [lang, merged(from(lang))]));
 }

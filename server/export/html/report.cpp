@@ -17,7 +17,9 @@ std::string struck_if(bool is_void, const std::string& html) { return is_void ? 
 
 std::string report_language(const agenda& plan, std::string_view wanted) {
     const std::string tag = reader_of(wanted, plan.languages).tag;
-    return plan.languages.empty() || std::ranges::count(plan.languages, tag) > 0 ? tag : plan.languages.front();
+    return plan.languages.empty() || std::ranges::count(document_languages(plan.languages), tag) > 0
+        ? tag
+        : plan.languages.front();
 }
 
 report whole_page(const voice& in, std::string_view title, std::string_view own_style, std::string_view fonts_from,

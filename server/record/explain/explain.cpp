@@ -21,9 +21,9 @@ struct language_speaker {
 
 std::vector<language_speaker> speakers_of(const agenda& of) {
     std::vector<language_speaker> all;
-    for (const std::string& tag : of.languages) {
+    for (const std::string& tag : document_languages(of.languages)) {
         reader_language reader = reader_of(tag, of.languages);
-        const bool is_right_to_left = facts_of(reader.messages.back()).is_right_to_left;
+        const bool is_right_to_left = facts_of(wording_of(reader)).is_right_to_left;
         const std::string_view mark = is_right_to_left ? "\u200f" : "\u200e";
         all.push_back({tag, speaker(std::move(reader), of.rules.digits == "arab"),
             is_right_to_left == locale_of(tag).is_right_to_left ? std::string_view() : mark});

@@ -18,9 +18,9 @@ speaker::speaker(language in, bool arabic_indic_digits)
           arabic_indic_digits) {}
 
 speaker::speaker(reader_language reader, bool arabic_indic_digits)
-    : in_(reader.messages.back()),
+    : in_(wording_of(reader)),
       words_(book_of(in_)),
-      numbers_(style_of(reader.tag, arabic_indic_digits)),
+      numbers_(style_of(wording_tag(reader), arabic_indic_digits)),
       text_keys_(std::move(reader.texts)) {}
 
 std::string speaker::text(const sentence& what) const {

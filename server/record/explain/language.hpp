@@ -45,7 +45,7 @@ class speaker {
 public:
     speaker(language in, bool arabic_indic_digits);
 
-    // Names and numbers in the reader's language, within the sentences of the nearest complete catalogue.
+    // Names in the reader's language, within the sentences of `wording_of`.
     speaker(reader_language reader, bool arabic_indic_digits);
 
     std::string text(const sentence& what) const;

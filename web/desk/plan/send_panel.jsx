@@ -3,13 +3,13 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { createDownloads } from '../../records/downloads.js';
 import { showInFrame } from '../../records/print_report.js';
-import { wordingNote } from '../../records/wording_note.js';
+import { offeredLanguages, wordingNote } from '../../records/wording_note.js';
 import { languageName } from '../../shared/language_choice.js';
 import { inDigits } from '../../shared/numbers.js';
 import { Button } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { Dialog, showDialog } from '../components/dialog.jsx';
-import { DocumentLanguage, useDocumentLanguage } from '../components/document_language.jsx';
+import { DocumentLanguage, defaultLanguage, useDocumentLanguage } from '../components/document_language.jsx';
 import { SelectField } from '../components/fields.jsx';
 import { Note } from '../components/text.jsx';
 import { lacks, planRows, printedRows } from '../translations/printed.js';
@@ -74,7 +74,7 @@ export function SendPanel({ onOpen }) {
     languages = state.workshop?.languages ?? [];
   const [chosen, setChosen] = useDocumentLanguage(desk.code),
     [is_busy, setBusy] = useState(false);
-  const lang = [chosen, i18n.lang].find((one) => languages.includes(one)) ?? languages[0],
+  const lang = defaultLanguage(languages, chosen, i18n.lang),
     rows = [...printedRows(state), ...planRows(state, printedTexts(values), values[LANGUAGE_FIELD])],
     untranslated = rows.filter((row) => row.path !== 'speaker_note' && !row.is_copy && lacks(row, lang)).length;
 
@@ -100,7 +100,12 @@ export function SendPanel({ onOpen }) {
       <h2 id="plan-send" class="side-title">
         {t('strategy_before_sending')}
       </h2>
-      <DocumentLanguage languages={languages} hint={t('strategy_more_languages')} value={lang} onChange={setChosen} />
+      <DocumentLanguage
+        languages={offeredLanguages(languages)}
+        hint={t('strategy_more_languages')}
+        value={lang}
+        onChange={setChosen}
+      />
       <Note text={wordingNote(i18n, languages, lang)} />
       {languages.length > 1 && (
         <SelectField

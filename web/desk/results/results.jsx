@@ -2,7 +2,7 @@
 
 import { useState } from 'preact/hooks';
 import { createDownloads, documentLanguages } from '../../records/downloads.js';
-import { wordingNote } from '../../records/wording_note.js';
+import { offeredLanguages, wordingNote } from '../../records/wording_note.js';
 import { nearby } from '../../shared/page_keys.js';
 import { isByTables } from '../../shared/projects.js';
 import { fileKeyOf, hasCheckCodes, hasStrategy } from '../../shared/purpose.js';
@@ -66,7 +66,7 @@ function Downloads() {
   const [has_annex, setAnnex] = useState(true);
   const [chosen, setChosen] = useDocumentLanguage(desk.code);
   const own = state.workshop?.languages ?? [],
-    languages = own.includes(chosen) ? own : documentLanguages(state, desk.i18n),
+    languages = own.includes(chosen) ? offeredLanguages(own) : documentLanguages(state, desk.i18n),
     lang = languages.includes(chosen) ? chosen : languages[0],
     note = wordingNote(desk.i18n, languages, lang);
   /** @param {import('../../records/downloads.js').Format} format */

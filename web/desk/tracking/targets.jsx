@@ -1,11 +1,12 @@
 // A workshop's indicators against their targets, new readings, and the progress report.
 
 import { useCallback, useEffect, useState } from 'preact/hooks';
+import { offeredLanguages, wordingNote } from '../../records/wording_note.js';
 import { dateText } from '../../shared/answers.js';
 import { inDigits, toNumber } from '../../shared/numbers.js';
 import { Button } from '../components/button.jsx';
 import { useI18n } from '../components/context.js';
-import { DocumentLanguage, useDocumentLanguage } from '../components/document_language.jsx';
+import { DocumentLanguage, defaultLanguage, useDocumentLanguage } from '../components/document_language.jsx';
 import { TextField } from '../components/fields.jsx';
 import { joinFacts } from '../components/format.js';
 import { useRefresh } from '../components/hooks.js';
@@ -138,7 +139,8 @@ export function Targets({ api, workshop, access }) {
       .finally(load)
       .then(() => {});
   const { languages = [] } = workshop,
-    lang = [chosen, i18n.lang].find((one) => languages.includes(one)) ?? languages[0] ?? i18n.lang;
+    offered = offeredLanguages(languages),
+    lang = defaultLanguage(languages, chosen, i18n.lang);
   const download = () =>
     access &&
     api.download(access, `progress.docx?lang=${lang}&date=${date}`, `-progress-${date || today()}.docx`).then(
@@ -158,7 +160,14 @@ export function Targets({ api, workshop, access }) {
       {access && (
         <div class="row plan-report">
           <TextField name="report-date" type="date" label={t('strategy_report_date')} value={date} onChange={setDate} />
-          {languages.length > 1 && <DocumentLanguage languages={languages} value={lang} onChange={setChosen} />}
+          {offered.length > 1 && (
+            <DocumentLanguage
+              languages={offered}
+              hint={wordingNote(i18n, languages, lang)}
+              value={lang}
+              onChange={setChosen}
+            />
+          )}
           <Button act="download-progress" label={t('strategy_report')} icon="save" run={download} />
         </div>
       )}

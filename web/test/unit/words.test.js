@@ -4,7 +4,8 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
 
-import { LANGS, books, faultsOf, repeatedIn, wordsOf } from '../../words/books.js';
+import { parseCatalogue } from '../../words/catalogue_file.js';
+import { DOCUMENT_SECTIONS, LANGS, books, documentBooks, faultsOf, repeatedIn, wordsOf } from '../../words/books.js';
 
 /** The faults of the books after a change to one of them. @param {string} lang @param {(book: any) => void} change */
 function faultsAfter(lang, change) {
@@ -14,6 +15,20 @@ function faultsAfter(lang, change) {
 }
 
 test('the books fit together', () => assert.deepEqual(faultsOf(books), []));
+
+test('no document mixes a translation with English', () => {
+  const shared = 'core result sheet notices swot pages methods pictures loose_ends reasons phone/scores'.split(' ');
+  const missing = [...documentBooks.keys()].flatMap((lang) => {
+    const book = parseCatalogue(readFileSync(new URL(`../../words/${lang}.json`, import.meta.url), 'utf8'));
+    return [...DOCUMENT_SECTIONS, ...shared]
+      .filter((name) => name !== 'phrases' || !LANGS.includes(lang))
+      .flatMap((name) =>
+        Object.keys(books.get('en')[name]).flatMap((key) => (book[name]?.[key] ? [] : `${lang}: ${name}.${key}`)),
+      );
+  });
+  assert.deepEqual(missing, []);
+  assert.ok(documentBooks.size >= 14);
+});
 
 test('a text that is missing, or has other holes or forms than its language needs, is named with its file', () => {
   assert.deepEqual(

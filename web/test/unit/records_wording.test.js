@@ -1,0 +1,22 @@
+// What the download dialogs offer and say about a document's language.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { offeredLanguages, wordingNote } from '../../records/wording_note.js';
+
+const i18n = { lang: 'en', t: (key, { language }) => `${key}(${language})` };
+
+test('English is on offer beside a language that has no reviewed wording', () => {
+  assert.deepEqual(offeredLanguages(['tr']), ['tr', 'en']);
+  assert.deepEqual(offeredLanguages(['tr', 'en-GB']), ['tr', 'en-GB']);
+  assert.deepEqual(offeredLanguages(['ar', 'es-MX']), ['ar', 'es-MX']);
+});
+
+test('a note names a machine translation, and a wording in another language', () => {
+  assert.equal(wordingNote(i18n, ['tr'], 'tr'), 'file_machine_wording(Turkish)');
+  assert.equal(wordingNote(i18n, ['tr'], 'en'), '');
+  assert.equal(wordingNote(i18n, ['am', 'fr'], 'am'), 'file_wording(French)');
+  assert.equal(wordingNote(i18n, ['am'], 'am'), 'file_wording(English)');
+  assert.equal(wordingNote(i18n, ['ku', 'tr'], 'ku'), 'file_wording(Turkish) file_machine_wording(Turkish)');
+});
