@@ -1,34 +1,15 @@
 // How the time to export a strategy grows with its content: ./dev bench strategy [ROUNDS]. One workshop has as many objectives as
 // the sample, and another ten times as many. Their Word files are made in turn. Prints a Markdown table.
 
-import { fullPlan } from '../plan/full_plan.mjs';
-import { StrategyDay } from '../plan/strategy_day.mjs';
+import { fillPlan, sizedDay } from '../plan/sized_day.mjs';
 
-const FIELDS_PER_COMMAND = 50;
 const median = (values) => [...values].sort((a, b) => a - b)[values.length >> 1];
 const cleanups = [];
 
 /** A finished day with that many objectives, each with one project, and with every field filled in. */
 async function dayWith(count) {
-  const options = Array.from({ length: count }, (_, at) => ({ id: String(at + 1), text: `Sample priority ${at + 1}` })),
-    tables = options.map((one) => ({ ...one, from: [{ item: 'priorities', options: [one.id] }] })),
-    vote = { id: 'priorities', kind: 'vote', title: 'Sample', method: 'approval', role: 'priorities' },
-    items = [{ ...vote, options: [...options, { id: 'last', text: 'Not adopted' }], params: { seats: count } }],
-    day = await StrategyDay.open({ after: (cleanup) => cleanups.push(cleanup) }, { items }, Array(count).fill(null));
-  await day.holds('priorities', [{ approve: options.map(({ id }) => id) }]);
-  await day.add(
-    { id: 'tables', kind: 'vote', title: 'Sample', method: 'sheets', params: { costs: [1000] }, options: tables },
-    'priorities',
-  );
-  const sheet = { what: 'Sample project', lead: 'Sample lead', by: '2028-06', cost: '9000' };
-  await day.holds(
-    'tables',
-    options.map(({ id }) => ({ table: id, after: 0, sheets: [sheet] })),
-  );
-  const fields = Object.entries(fullPlan(JSON.parse(await day.running.read('strategy')).objectives));
-  for (let at = 0; at < fields.length; at += FIELDS_PER_COMMAND)
-    await day.desk.act('plan', { base: 0, set: Object.fromEntries(fields.slice(at, at + FIELDS_PER_COMMAND)) });
-  return { day, fields: fields.length, times: [] };
+  const day = await sizedDay({ after: (cleanup) => cleanups.push(cleanup) }, count);
+  return { day, fields: await fillPlan(day), times: [] };
 }
 
 const [small, large] = [await dayWith(5), await dayWith(50)];

@@ -55,6 +55,25 @@ inEachEngine('the Plan mode', (place) => {
     assert.ok(word.some((text) => text.includes('Sample fund') && text.includes('12,000')));
   });
 
+  test('the median of a number question becomes a baseline, with its unit and source', async (t) => {
+    const day = await StrategyDay.open(t),
+      options = [{ id: 'unit', text: 'employees' }];
+    await day.whole();
+    await day.add({ id: 'size', kind: 'vote', title: 'How many do you employ?', method: 'number', options });
+    await day.holds(
+      'size',
+      [3, 8, 12, 20, 90].map((value) => ({ number: String(value) })),
+    );
+    const desk = await editor(t, day),
+      { raw } = desk.page;
+    await raw.locator('[data-project-section]').first().click();
+    await raw.locator('[data-field="baseline-from-room"]').first().selectOption('0');
+    await until('the baseline is shown', async () => (await field(desk, '/baseline').inputValue()) === '12');
+    await hasStatus(desk, 'saved');
+    const word = (await wordOf(day)).map(({ text }) => text).join('\n');
+    assert.match(word, /\(employees\)\n12\n.*How many do you employ\?/u);
+  });
+
   test('the languages of the documents and of the writing are kept', async (t) => {
     const day = await StrategyDay.open(t);
     await day.whole();

@@ -5,7 +5,7 @@ endif()
 
 find_program(NODE node REQUIRED)
 foreach(name added_content attendance edited_content follow_up hostile_texts killed_tables languages logo next_step one_value open_answers
-    plain_polls presenter_slides sample quorum_with_cards report_history roles runoff same_outcome schemas shared_sheet signed_strategy templates tie_break word_file)
+    plain_polls presenter_slides sample quorum_with_cards report_history roles runoff same_outcome schemas shared_sheet signed_strategy strategy_layout templates tie_break word_file)
   add_test(NAME plan_${name} COMMAND ${NODE} --test --test-reporter=spec ${CMAKE_CURRENT_SOURCE_DIR}/${name}.test.mjs)
   set_tests_properties(plan_${name} PROPERTIES TIMEOUT 300
     ENVIRONMENT "SAWT_PROGRAM=$<TARGET_FILE:sawt>;SAWT_FAULT_SHIM=$<TARGET_FILE:fault_shim>")

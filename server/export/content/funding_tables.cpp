@@ -1,6 +1,7 @@
 // The strategy's costs, and who pays them.
 #include "server/export/content/strategy_content.hpp"
 
+#include "server/export/content/sheet_text.hpp"
 #include "server/export/content/strategy_parts.hpp"
 #include "server/export/html.hpp"
 #include "server/export/words.hpp"
@@ -65,6 +66,7 @@ strategy_part budget_part(const voice& in, const strategy_plan& plan) {
         part.table.heads.push_back(with_currency(in, head, plan.money));
         part.table.widths.push_back(width);
         part.table.widths[1] -= width;
+        ++part.table.amount_columns;
     };
     add_column(is_exact ? words::plan_cost : words::document_at_least);
     if (!is_exact) add_column(words::document_at_most);
@@ -97,6 +99,7 @@ strategy_part funding_sources_part(const voice& in, const strategy_plan& plan) {
     strategy_part part = table_part(in, words::funding_sources,
         {words::report_status, words::funding_source, words::plan_project}, {14, 27, 42, 17});
     part.table.heads.push_back(with_currency(in, words::funding_amount, plan.money));
+    part.table.amount_columns = 1;
     const funding_status total = funding_of(plan);
     for (const bool is_committed : {false, true}) {
         const rational& sum = is_committed ? total.committed : total.requested;
@@ -113,7 +116,7 @@ strategy_part funding_sources_part(const voice& in, const strategy_plan& plan) {
     return part;
 }
 
-strategy_part funding_request_part(const voice& in, const strategy_plan& plan) {
+strategy_part funding_request_part(const voice& in, const strategy_plan& plan, bool with_titles) {
     strategy_part part{std::string(in(words::funding_request)), {}, {}, {}};
     std::string sentences = total_text(in, plan);
     const funding_status total = funding_of(plan);
@@ -135,11 +138,13 @@ strategy_part funding_request_part(const voice& in, const strategy_plan& plan) {
     for (const plan_project* project : planned_projects(plan))
         for (const funding_source& one : project->details.funding) {
             if (one.is_committed) continue;
-            const std::string name = source_name(in, one), number = in.digits(project->number);
+            const std::string name = source_name(in, one),
+                              label = in.digits(project->number) +
+                (with_titles ? " " + quoted_name(in, project->what) : "");
             const auto found = std::ranges::find(requests, name, &request::source);
             request& asked = found != requests.end() ? *found : requests.emplace_back(request{name, 0, {}});
             asked.amount += one.amount;
-            if (asked.projects.empty() || asked.projects.back() != number) asked.projects.push_back(number);
+            if (asked.projects.empty() || asked.projects.back() != label) asked.projects.push_back(label);
         }
     for (const auto& [source, amount, projects] : requests)
         part.points.push_back(in(words::pair, isolated(source),

@@ -12,26 +12,39 @@ namespace sawt::exporting {
 
 namespace {
 
-// The unit stands in brackets, so that it need not agree with each number.
-std::string indicator_label(const plan_indicator& of) {
-    return of.unit.empty() ? of.name : isolated(of.name) + " (" + isolated(of.unit) + ")";
+bool is_percentage(const plan_indicator& of) { return of.unit == "%" || of.unit == "\u066a"; }
+
+// Any other unit goes in brackets, so that it need not agree with each number.
+std::string unit_suffix(const plan_indicator& of) {
+    return of.unit.empty() || is_percentage(of) ? "" : " (" + isolated(of.unit) + ")";
 }
 
-strategy_cell dated_figure(const voice& in, const std::optional<rational>& value, std::string_view date) {
+std::string indicator_label(const plan_indicator& of) {
+    const std::string unit = unit_suffix(of);
+    return unit.empty() ? of.name : isolated(of.name) + unit;
+}
+
+std::string figure_text(const voice& in, const plan_indicator& of, const rational& value) {
+    return is_percentage(of) ? in.percent(to_decimal(value)) : in.number(value);
+}
+
+strategy_cell dated_figure(
+    const voice& in, const plan_indicator& of, const std::optional<rational>& value, std::string_view date) {
     std::string when = month_or_year_text(in, date);
-    return value ? strategy_cell{in.number(*value), std::move(when)} : strategy_cell{std::move(when), ""};
+    return value ? strategy_cell{figure_text(in, of, *value), std::move(when)} : strategy_cell{std::move(when), ""};
 }
 
 strategy_cell baseline_cell(const voice& in, const plan_indicator& of) {
-    return dated_figure(in, of.baseline, of.baseline ? of.baseline_date : "");
+    return dated_figure(in, of, of.baseline, of.baseline ? of.baseline_date : "");
 }
 
 strategy_cell target_cell(const voice& in, const plan_indicator& of) {
-    return dated_figure(in, of.target, of.target_date);
+    return dated_figure(in, of, of.target, of.target_date);
 }
 
 strategy_cell latest_cell(const voice& in, const plan_indicator& of) {
-    return of.readings.empty() ? strategy_cell{} : dated_figure(in, of.readings.back().value, of.readings.back().month);
+    return of.readings.empty() ? strategy_cell{}
+                               : dated_figure(in, of, of.readings.back().value, of.readings.back().month);
 }
 
 // The other columns share the width.
@@ -54,9 +67,10 @@ void drop_empty_columns(strategy_table& table) {
 std::string target_text(const voice& in, const plan_indicator& of) {
     std::string figures;
     if (of.target)
-        figures = of.baseline ? in(words::target_from_to, in.number(*of.baseline), in.number(*of.target))
-                              : in.number(*of.target);
-    if (!figures.empty() && !of.unit.empty()) figures += " (" + isolated(of.unit) + ")";
+        figures = of.baseline
+            ? in(words::target_from_to, figure_text(in, of, *of.baseline), figure_text(in, of, *of.target))
+            : figure_text(in, of, *of.target);
+    if (!figures.empty()) figures += unit_suffix(of);
     if (of.target_date.empty()) return figures;
     const std::string date = month_or_year_text(in, of.target_date);
     return figures.empty() ? in(words::period_until, date) : in(words::target_by, figures, date);

@@ -33,6 +33,7 @@ strategy_part spending_part(const voice& in, const strategy_plan& plan) {
             plain_cell(one->spent ? amount(*one->spent) : "")});
     }
     part.table.layout = table_layout::list_with_total;
+    part.table.amount_columns = 2;
     part.table.rows.push_back(
         {{}, plain_cell(in(words::document_total)), plain_cell(cost(plan.cost)), plain_cell(amount(total))});
     return part;
@@ -54,8 +55,8 @@ strategy progress_report(const voice& in, const minutes& told, std::string_view 
     all.held = in(words::report_as_of, due_text(in, today));
     all.logos = logos_of(in, told.plan.look, told.images);
     all.has_cover_page = false;
-    all.parts = {
-        progress_part(in, plan, now), targets_part(in, plan), spending_part(in, plan), timeline_part(in, plan)};
+    all.parts = {progress_part(in, plan, now), targets_part(in, plan), spending_part(in, plan),
+        funding_sources_part(in, plan), timeline_part(in, plan)};
     all.parts.front().paragraphs.clear();
     all.parts.back().title = in(words::document_updates);
     std::erase_if(all.parts, [](const strategy_part& one) { return one.table.rows.empty(); });

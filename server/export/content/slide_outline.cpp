@@ -75,6 +75,14 @@ void add_text_slides(std::string_view title, const std::string& text, std::vecto
     if (!shown.empty()) to.emplace_back(presenter_slide{std::string(title), shown, std::nullopt});
 }
 
+void add_vote_slides(const voice& in, const decision& vote, bool is_strategy, std::vector<outline_slide>& to) {
+    if (asks_for_reasons(vote.plan))
+        std::ranges::move(reasons_parts(in, vote, quoted_reasons_max), std::back_inserter(to));
+    else
+        to.emplace_back(vote_slide{&vote, is_strategy ? strategy_heading(vote) : std::nullopt, slide_headline(in, vote),
+            beside_result(in, vote), answer_cards(in, vote), cloud_words(in, vote)});
+}
+
 void add_plan_tables(const voice& in, const strategy_plan& plan, std::vector<outline_slide>& to) {
     strategy_part projects = chosen_projects(in, plan);
     projects.title = in(words::plan_title);
@@ -101,21 +109,23 @@ slide_outline slide_outline_of(const voice& in, const minutes& told) {
     if (is_strategy) slides.emplace_back(summary_slide{summary_points(in, plan)});
     add_text_slides(in(words::background), plan.added.background, slides);
 
+    // A strategy has its votes after the plan, as the Word file has them in an annex.
+    const bool has_annex = is_strategy && !plan.objectives.empty();
+    std::vector<outline_slide> annex;
     const auto first_swot = std::ranges::find_if(told.items, [&](const item& one) {
         const decision* vote = told.of(one.id);
         return one.kind == item_kind::swot || (vote != nullptr && vote->role == item_role::swot);
     });
     const auto last_vote = std::ranges::find(told.items.rbegin(), told.items.rend(), item_kind::vote, &item::kind);
     for (const item& one : told.items) {
-        if (one.kind == item_kind::slide) slides.emplace_back(presenter_slide_of(in, told, one));
+        if (one.kind == item_kind::slide)
+            (annex.empty() ? slides : annex).emplace_back(presenter_slide_of(in, told, one));
         if (first_swot != told.items.end() && &one == &*first_swot) slides.emplace_back(swot_analysis_of(in, told));
-        const decision* vote = told.of(one.id);
-        if (vote != nullptr && has_slide(told, *vote) && asks_for_reasons(one))
-            std::ranges::move(reasons_parts(in, *vote, quoted_reasons_max), std::back_inserter(slides));
-        else if (vote != nullptr && has_slide(told, *vote))
-            slides.emplace_back(vote_slide{vote, is_strategy ? strategy_heading(*vote) : std::nullopt,
-                slide_headline(in, *vote), beside_result(in, *vote), answer_cards(in, *vote), cloud_words(in, *vote)});
-        if (last_vote != told.items.rend() && &one == &*last_vote) add_plan_tables(in, plan, slides);
+        if (const decision* vote = told.of(one.id); vote != nullptr && has_slide(told, *vote))
+            add_vote_slides(in, *vote, is_strategy, has_annex ? annex : slides);
+        if (last_vote == told.items.rend() || &one != &*last_vote) continue;
+        add_plan_tables(in, plan, slides);
+        std::ranges::move(std::exchange(annex, {}), std::back_inserter(slides));
     }
     return outline;
 }

@@ -45,7 +45,8 @@ struct slide_outline {
     std::vector<outline_slide> slides{};
 };
 
-// The summary, then the agenda in its order, with the plan after the last vote. It points into `told`.
+// The agenda in its order. A strategy with objectives has its summary, background, analysis and plan first, and then
+// the votes. It points into `told`.
 slide_outline slide_outline_of(const voice& in, const minutes& told);
 
 }  // namespace sawt::exporting::content

@@ -49,6 +49,7 @@ struct strategy_table {
     std::vector<int> widths;  // in hundredths of the page
     std::vector<std::vector<strategy_cell>> rows;
     table_layout layout = table_layout::list;
+    std::size_t amount_columns = 0;  // the last columns, whose digits line up in the Word file
 };
 
 // Names in its sentences stand between isolates (html.hpp), and so does a title's. What is a text of people as a whole,

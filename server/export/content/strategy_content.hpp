@@ -55,8 +55,9 @@ bool has_funding(const strategy_plan& plan);
 strategy_part budget_part(const voice& in, const strategy_plan& plan);
 strategy_part funding_sources_part(const voice& in, const strategy_plan& plan);
 
-// What is committed and still needed, and a point for each source that is asked.
-strategy_part funding_request_part(const voice& in, const strategy_plan& plan);
+// What is committed and still needed, and a point for each source that is asked. Without titles, the points give only
+// the projects' numbers, for a page that lists the projects.
+strategy_part funding_request_part(const voice& in, const strategy_plan& plan, bool with_titles = true);
 
 // Time, in work_plan.cpp. Without `has_bars`, it is a plain list.
 strategy_part work_plan_part(const voice& in, const strategy_plan& plan, bool has_bars);

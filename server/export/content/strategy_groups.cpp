@@ -12,7 +12,7 @@ namespace sawt::exporting {
 
 namespace {
 
-constexpr std::size_t groups_in_table = 4, differences_max = 3, named_groups_max = 2;
+constexpr std::size_t portrait_groups_max = 5, landscape_groups_max = 9, differences_max = 3, named_groups_max = 2;
 constexpr double gap_min = 0.2;  // of the highest figure of any group; a smaller gap is no difference worth a sentence
 
 bool counts_points(const decision& of) { return traits_of(of.plan.method)->unit == "points"; }
@@ -65,7 +65,7 @@ std::vector<std::string> main_differences(
 
 strategy_table group_figures_table(
     const voice& in, const minutes& told, const decision& of, std::span<const group_cut> groups) {
-    const int width = 16;
+    const int width = std::min(16, 72 / static_cast<int>(groups.size()));
     strategy_table table{
         {std::string(in(words::option))}, {100 - width * static_cast<int>(groups.size())}, {}, table_layout::figures};
     std::vector<std::size_t> options;
@@ -93,6 +93,18 @@ strategy_table group_figures_table(
     return table;
 }
 
+// For more groups than a page has columns: each option's figures as a list in one cell.
+strategy_table as_lists(const voice& in, const strategy_table& figures) {
+    strategy_table table{{figures.heads.front(), std::string(in(words::document_groups))}, {30, 70}, {}};
+    for (const auto& row : figures.rows) {
+        std::vector<std::string> entries;
+        for (std::size_t at = 1; at < row.size(); ++at)
+            if (!row[at].text.empty()) entries.push_back(in(words::pair, isolated(figures.heads[at]), row[at].text));
+        table.rows.push_back({row.front(), plain_cell(joined(entries, " · "))});
+    }
+    return table;
+}
+
 }  // namespace
 
 std::string merged_groups_text(const voice& in, const minutes& told, const std::vector<group_cut>& groups) {
@@ -115,12 +127,10 @@ std::vector<strategy_part> group_sections(const voice& in, const minutes& told, 
     for (const local_text* text : {&of.why.common, &of.why.equal, &of.why.robust})
         if (!text->empty() && (text == &of.why.common || !is_settled_tie))
             parts.front().paragraphs.push_back(in.text(*text));
-    for (std::span<const group_cut> left(groups); !left.empty();) {
-        const std::size_t tables = (left.size() + groups_in_table - 1) / groups_in_table,
-                          count = (left.size() + tables - 1) / tables;
-        parts.push_back({"", {}, group_figures_table(in, told, of, left.first(count)), {}});
-        left = left.subspan(count);
-    }
+    strategy_table table = group_figures_table(in, told, of, groups);
+    const bool has_columns = groups.size() <= landscape_groups_max;
+    parts.push_back({"", {}, has_columns ? std::move(table) : as_lists(in, table), {}});
+    for (strategy_part& part : parts) part.is_landscape = has_columns && groups.size() > portrait_groups_max;
     parts.back().notes = {merged_groups_text(in, told, of.groups)};
     if (group_figures_are_places(of.plan)) parts.back().notes.emplace_back(in(words::figures_are_places));
     if (traits_of(of.plan.method)->has_shares)

@@ -75,15 +75,18 @@ strategy_table key_figures(const voice& in, const strategy_record& told, const s
     return table;
 }
 
-// An objective's first target takes the place of its support, which its chapter has. The projects are listed while
-// all fit on the page.
+// An objective's first target takes the place of its support, which its chapter has. Projects, targets and support are
+// listed while all fit on the page.
 strategy_part objectives_overview(const voice& in, const strategy_plan& plan) {
-    constexpr std::size_t lines_max = 16;
+    constexpr std::size_t lines_max = 16, objectives_with_targets_max = 7;
     strategy_part part = subsection(adopted_priorities(in, plan));
     const bool lists_projects = plan.objectives.size() + planned_projects(plan).size() <= lines_max;
-    const bool has_targets =
+    const bool is_long = plan.objectives.size() > objectives_with_targets_max;
+    const bool has_targets = !is_long &&
         std::ranges::any_of(plan.objectives, [](const plan_objective& one) { return !one.details.indicators.empty(); });
     if (has_targets) part.table.heads.back() = in(words::indicator_target);
+    if (is_long) part.table.heads.pop_back();
+    if (is_long) part.table.widths = {5, 95};
     for (std::size_t at = 0; at < plan.objectives.size(); ++at) {
         const plan_objective& one = plan.objectives[at];
         auto& row = part.table.rows[at];
@@ -91,7 +94,8 @@ strategy_part objectives_overview(const voice& in, const strategy_plan& plan) {
         for (const plan_project& project : one.projects)
             if (project.is_planned && lists_projects) lines.push_back(numbered_title(in, project));
         row[1].beneath = joined(without_empty(std::move(lines)), "\n");
-        row[1].is_strong = true;
+        row[1].is_strong = !is_long;
+        if (is_long) row.pop_back();
         if (!has_targets) continue;
         row[2] = {};
         if (one.details.indicators.empty()) continue;
@@ -112,7 +116,7 @@ std::vector<strategy_part> summary_page(const voice& in, const strategy_record& 
         parts.front().paragraphs.push_back(in(words::pair, in(words::period), period));
     if (told.omits_progress) parts.front().paragraphs.emplace_back(in(words::plan_as_adopted_is));
     parts.push_back(objectives_overview(in, plan));
-    if (strategy_part part = funding_request_part(in, plan); !part.paragraphs.empty())
+    if (strategy_part part = funding_request_part(in, plan, false); !part.paragraphs.empty())
         parts.push_back(subsection(std::move(part)));
     parts.push_back(subsection({std::string(in(words::how_decided)),
         without_empty(

@@ -60,7 +60,7 @@ void add_bars(
 strategy_part work_plan_part(const voice& in, const strategy_plan& plan, bool has_bars) {
     strategy_part part =
         table_part(in, words::work_plan, {words::number_sign, words::plan_project, words::plan_lead, words::period},
-            has_bars ? std::vector{4, 67, 14, 15} : std::vector{5, 42, 26, 27});
+            has_bars ? std::vector{5, 66, 14, 15} : std::vector{6, 41, 26, 27});
     const std::vector<const plan_project*> projects = planned_projects(plan);
     std::vector<std::string> dates;
     for (const plan_project* one : projects) dates.insert(dates.end(), {one->details.start, one->by});

@@ -28,6 +28,10 @@ std::size_t text_bytes(std::string_view xml) {
     return bytes;
 }
 
+bool is_amount_column(const strategy_table& of, std::size_t column) {
+    return column + of.amount_columns >= of.widths.size();
+}
+
 std::string word_row(const std::string& cells, const std::string& properties = "") {
     return "<w:tr><w:trPr>" + std::string(text_bytes(cells) <= unbroken_row_bytes_max ? "<w:cantSplit/>" : "") +
         properties + "</w:trPr>" + cells + "</w:tr>";
@@ -49,13 +53,16 @@ std::string word_blocks::paragraph(const std::string& text, const paragraph_form
     const bool is_sentence = !has_letters(text) || text.find("\u2068") != std::string::npos;
     const bool rtl =
         is_sentence ? (own_direction(text) ? is_wording_rtl_ : is_rtl_) : runs_right_to_left(without_directions(text));
+    // The bullets of a list stay on one side.
+    if (format.style == "ListBullet" && !is_sentence && rtl != is_rtl_ && is_wording_rtl_ == is_rtl_)
+        return paragraph(isolated(text), format);
     std::string xml = "<w:p><w:pPr>";
     if (!format.style.empty()) xml.append("<w:pStyle w:val=\"").append(format.style).append("\"/>");
     if (format.stays_with_next) xml += "<w:keepNext/>";
     if (format.begins_page) xml += "<w:pageBreakBefore/>";
     if (rtl) xml += "<w:bidi/>";
     if (format.space_before > 0) xml += "<w:spacing w:before=\"" + std::to_string(format.space_before) + "\"/>";
-    if (format.centred || rtl != is_rtl_)
+    if (format.centred || (format.is_amount ? !rtl : rtl != is_rtl_))
         xml += format.centred ? R"(<w:jc w:val="center"/>)" : R"(<w:jc w:val="end"/>)";
     std::string letters = format.strong ? "<w:b/><w:bCs/>" : "";
     if (format.struck) letters += "<w:strike/>";
@@ -81,7 +88,8 @@ std::string word_blocks::cell_content(const strategy_cell& of, paragraph_format 
         xml += paragraph(of.text.substr(start, end - start), format);
     }
     if (!of.note.empty()) xml += paragraph(of.note, {.style = "Small", .missing = true, .stays_with_next = stays});
-    if (!of.beneath.empty()) xml += paragraph(of.beneath, {.style = "Small", .stays_with_next = stays});
+    if (!of.beneath.empty())
+        xml += paragraph(of.beneath, {.style = "Small", .is_amount = format.is_amount, .stays_with_next = stays});
     return xml;
 }
 
@@ -94,7 +102,12 @@ std::string word_blocks::head_row(const strategy_table& of) const {
             width += of.widths[end];
         const bool is_centred = of.layout == table_layout::figures && i > 0;
         cells += word_cell(width,
-            paragraph(of.heads[i], {.style = "Small", .strong = true, .centred = is_centred, .stays_with_next = true}),
+            paragraph(of.heads[i],
+                {.style = "Small",
+                    .strong = true,
+                    .centred = is_centred,
+                    .is_amount = is_amount_column(of, i),
+                    .stays_with_next = true}),
             tinted(accent_, accent_background_share), end - i);
     }
     return word_row(cells, "<w:tblHeader/>");
@@ -123,7 +136,10 @@ std::string word_blocks::list_rows(const strategy_table& of) const {
                 cell.tint > 0 ? tinted(accent_, (of.layout == table_layout::gantt ? 0.8 : 0.45) * cell.tint) : "";
             cells += word_cell(of.widths[i],
                 cell_content(cell,
-                    {.strong = is_total || cell.is_strong, .centred = has_figures && i > 0, .stays_with_next = stays}),
+                    {.strong = is_total || cell.is_strong,
+                        .centred = has_figures && i > 0,
+                        .is_amount = is_amount_column(of, i),
+                        .stays_with_next = stays}),
                 is_total ? shade : tint);
         }
         xml += word_row(cells);

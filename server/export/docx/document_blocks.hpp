@@ -14,6 +14,7 @@ struct paragraph_format {
     bool missing = false;  // shaded, so that it is found and filled in
     bool struck = false;
     bool centred = false;
+    bool is_amount = false;  // aligned to the right, in either direction
     bool stays_with_next = false;
     bool begins_page = false;
     int space_before = 0;                   // twentieths of a point

@@ -1,0 +1,76 @@
+// The strategy with ready-made items, with many groups, and as slides.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { READY_MADE, readyMadeItems } from '../../web/desk/prepare/ready_made.js';
+import { slidesText, wordText } from '../documents/office_text.mjs';
+import { wordOf } from './documents.mjs';
+import { fillPlan, sizedDay } from './sized_day.mjs';
+import { unzipped } from './word_file.mjs';
+
+const plain = (text) => text.replace(/\p{Cf}/gu, '');
+const linesOf = async (day) => (await wordOf(day)).map(({ text }) => text);
+/** The lines after the last one with that text, which the contents may have too. */
+const after = (lines, text, count) => lines.slice(lines.lastIndexOf(text) + 1).slice(0, count);
+
+test('the room chooses a vision, and the profile and the evaluation are printed as totals', async (t) => {
+  const day = await sizedDay(t, 2, { group_count: 4 });
+  let last = 0;
+  const [ideas, vision, sex, age, evaluation] = READY_MADE.flatMap((name) =>
+      readyMadeItems(name, ['en'], () => `ready-${++last}`),
+    ),
+    options = ['Known for quality', 'Twice the exports'].map((text, at) => ({ id: `s${at}`, text }));
+  for (const item of [ideas, { ...vision, carries: undefined, options }, sex, age, evaluation]) await day.add(item);
+  await day.holds(
+    vision.id,
+    [...'1101'].map((at) => ({ approve: [`s${at}`] })),
+  );
+  await day.holds(
+    sex.id,
+    [...'11112222'].map((choice) => ({ choice })),
+  );
+  await day.holds(
+    age.id,
+    [...'11111224'].map((choice) => ({ choice })),
+  );
+  await day.holds(
+    evaluation.id,
+    [5, 4, 4].map((score) => ({ scores: { 1: score, 2: score, 3: score } })),
+  );
+  await day.desk.act('plan', { base: 0, set: { 'strategy:vision': 'Typed by the organisers' } });
+
+  const lines = await linesOf(day);
+  assert.ok(lines.indexOf('Twice the exports') < lines.lastIndexOf('How it was decided'), 'in the summary');
+  assert.ok(!lines.includes('Typed by the organisers'));
+  assert.deepEqual(after(lines, 'What is your sex?', 8).slice(2), ['Female', '4', 'Male', '4', 'Total', '8']);
+  // The one person over 60 could be worked out from the total, so the next smallest answer joins them.
+  assert.deepEqual(after(lines, 'How old are you?', 8).slice(2), ['Under 30', '5', 'Other answers', '3', 'Total', '8']);
+  assert.ok(lines.includes('How was the day?'));
+});
+
+for (const group_count of [5, 7, 12])
+  test(`the figures of ${group_count} groups are in one table`, async (t) => {
+    const day = await sizedDay(t, 3, { group_count }),
+      xml = plain(String(unzipped(await day.file('plan.docx?lang=en')).get('word/document.xml'))),
+      tables = xml.match(/<w:tbl>.*?<\/w:tbl>/gsu).filter((table) => table.includes('★'));
+    assert.equal(tables.length, 1);
+    const text = tables[0].replace(/<[^>]*>/gu, '');
+    for (let number = 1; number <= group_count; number++)
+      assert.ok(text.includes(`Sample group ${number}`), `${number}`);
+  });
+
+test('a request names its projects, a percentage has its sign, and the slides have the plan before the votes', async (t) => {
+  const day = await sizedDay(t, 2);
+  await fillPlan(day, ([key]) => !key.endsWith('/unit'));
+  const [{ target }] = JSON.parse(await day.running.read('strategy')).objectives;
+  await day.desk.act('plan', { base: 0, set: { [`${target}:indicator/1/unit`]: '%' } });
+  const text = (await linesOf(day)).join('\n');
+  assert.match(text, /Sample fund: .*10,000 requested for projects 1\.1 “Sample project”, 2\.1 “Sample project”/u);
+  assert.match(text, /from 2% to 30% by June 2029/u);
+  assert.match(plain(wordText(await day.file('progress.docx?lang=en'))), /Sources of funding[^]*Sample fund/u);
+  assert.match(
+    plain(slidesText(await day.file('slides.pptx?lang=en'))),
+    /Sample background[^]*Action plan[^]*Sample governance[^]*Sample priority 3/u,
+  );
+});
