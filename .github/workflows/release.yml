@@ -109,3 +109,22 @@ jobs:
       - run: gh release create "$GITHUB_REF_NAME" packages/* --draft --verify-tag --repo "$GITHUB_REPOSITORY" --notes 'See CHANGELOG.md.'
         env:
           GH_TOKEN: ${{ github.token }}
+
+  # The repository variable IMAGE_REGISTRY names the host of GitHub's container registry.
+  image:
+    needs: publish
+    runs-on: ubuntu-24.04
+    permissions:
+      packages: write
+    steps:
+      - uses: actions/download-artifact@d3f86a106a0bac45b974a628896c90dbdf5c8093 # v4.3.0
+        with:
+          name: packages
+          path: packages
+      - name: Publish the image that was tested
+        run: |
+          skopeo login "${REGISTRY:?set the repository variable IMAGE_REGISTRY}" --username "$GITHUB_ACTOR" --password-stdin <<<"$TOKEN"
+          skopeo copy "oci-archive:$(echo packages/sawt_*.oci.tar)" "docker://$REGISTRY/${GITHUB_REPOSITORY,,}:${GITHUB_REF_NAME#v}"
+        env:
+          REGISTRY: ${{ vars.IMAGE_REGISTRY }}
+          TOKEN: ${{ github.token }}
