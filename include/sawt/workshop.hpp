@@ -172,6 +172,8 @@ struct vote_round {
 
     bool had_cards_changed = false;   // some were issued or revoked while it was open
     std::uint64_t cards_present = 0;  // claimed when it closed
+
+    std::optional<attendance> could_vote_earlier;  // at the close before it was reopened
 };
 
 // A wording that was changed when people had voted already: they had read the old one.

@@ -381,6 +381,9 @@ event member_registry::with_heads(event decided) {
     const bool is_current = it != nullptr && !it->rounds.empty() && done->round.value_or(0) == it->now().number;
     if (!is_current || it->now().status != item_status::open) return decided;
     done->voters = heads_in(*it);
+    // Those who left before it was reopened could vote too.
+    if (const auto& earlier = it->now().could_vote_earlier; earlier && done->voters && earlier->all > done->voters->all)
+        done->voters = attendance{earlier->all, earlier->by_group};
     // In a survey, people come and go as they like. A table's projects are written by one of its members.
     if (state_.plan().rules.self_paced || is_by_tables(it->plan)) return decided;
     std::uint64_t lost = 0;

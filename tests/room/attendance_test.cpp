@@ -34,6 +34,25 @@ TEST_CASE("who went home is not missing, and who voted and went home has voted")
     CHECK(could.of("designers") == 1);
 }
 
+TEST_CASE("reopening a vote does not drop those who have left since it closed") {
+    bench b;
+    b.open();
+    const member_id votes = b.voter(), goes = b.voter(), desk = b.facilitator();
+    b.flush();
+    b.casts(votes, "ballot-1", R"({"points":{"a":3}})");
+    b.acts(desk, "close-11", R"("do":"close","item":"priorities")");
+    b.flush();
+    b.hall.leave(goes);
+    b.acts(desk, "open-112", R"("do":"open","item":"priorities")");
+    b.flush();
+    const item_state& it = *b.hall.state().find("priorities");
+    REQUIRE(it.now().status == item_status::open);
+    b.acts(desk, "close-12", R"("do":"close","item":"priorities")");
+    b.flush();
+    REQUIRE(it.now().status == item_status::closed);
+    CHECK(b.hall.state().could_vote(it, it.now()).all == 2);
+}
+
 TEST_CASE("a second tab, a phone that comes back and another stakeholder group are still one person") {
     bench b;
     b.open();

@@ -100,6 +100,7 @@ void workshop::take_open(item_state& it, const act& done, const moment& at) {
     }
     round.status = item_status::open;
     round.check.clear();
+    if (round.was_reopened && round.could_vote) round.could_vote_earlier = round.could_vote;
     round.could_vote.reset();
     round.tie_break.clear();
     update_eligible(it);
