@@ -47,6 +47,8 @@ import { tidy, withText } from './texts.js';
 /** How many questions a Q&A slide can step through. */
 export const QUESTIONS = { least: 1, most: 20, first: 5 };
 
+const isRating = (/** @type {string} */ method) => method === 'score' || method === 'agreement';
+
 /** @param {Languages} languages @returns {import('../editor/revision.js').Pick} */
 export const pickIn =
   ({ lang, all = [] }) =>
@@ -78,10 +80,21 @@ export function createDraft(value, more) {
 /** @param {Draft} draft @returns {Values} of the chosen method's fields */
 export const rulesOf = (draft) => draft.rules[draft.method] ?? firstValues(kindOfDraft(draft), pickIn(draft.languages));
 
+/** A rating of the question itself has the question as its only option, which must follow it. @param {Draft} draft @param {Definition} changes */
+function optionsForTitle({ method, value: { title, options } }, changes) {
+  const rates_question = isRating(method) && options?.length === 1 && isEqual(tidy(options[0].text), tidy(title));
+  return 'title' in changes && rates_question ? { options: [{ ...options[0], text: changes.title }] } : {};
+}
+
 /** @param {Draft} draft @param {Definition} changes @returns {Draft} */
 export const withValue = (draft, changes) => ({
   ...draft,
-  value: { ...draft.value, ...changes, ...(changes.lines && withoutReplacedPrompts(draft.value.lines, changes.lines)) },
+  value: {
+    ...draft.value,
+    ...optionsForTitle(draft, changes),
+    ...changes,
+    ...(changes.lines && withoutReplacedPrompts(draft.value.lines, changes.lines)),
+  },
 });
 
 /**
@@ -248,7 +261,7 @@ function voteFields(draft, wrong) {
     // The only option of a number question is its unit.
     typed = hasOptions(kind) ? tidyRows(is_number ? value.options?.slice(0, 1) : value.options) : undefined,
     carries = (typed && !is_number && value.carries) || undefined,
-    is_rating = method === 'score' || method === 'agreement',
+    is_rating = isRating(method),
     // A rating without options rates its question.
     rates_question = is_rating && typed?.length === 0 && !carries && tidy(value.title),
     options = rates_question ? [{ id: value.options?.[0]?.id ?? 'o1', text: rates_question }] : typed;

@@ -136,3 +136,14 @@ test('an item’s dependents take options from it, came from it, or answer its l
     [['source'], ['waits', 'came'], [], []],
   );
 });
+
+test('a rating of the question itself follows the question’s translation, and other options do not', () => {
+  const title = { en: 'How useful?', ar: 'ما مدى الفائدة؟' };
+  const optionAfter = (text) => {
+    const rating = { id: 'r', kind: 'vote', title: { en: title.en }, method: 'score', options: [{ id: 'o1', text }] },
+      draft = createDraft(rating, { languages: { lang: 'ar', all: ['en', 'ar'] }, suffix: 'x', cards: false });
+    return build(withValue(draft, { title })).what.options[0].text;
+  };
+  assert.deepEqual(optionAfter({ en: title.en }), title);
+  assert.deepEqual(optionAfter({ en: 'The handouts' }), { en: 'The handouts' });
+});
