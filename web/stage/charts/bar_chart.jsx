@@ -91,7 +91,7 @@ export function BarChart({ told, before, box, numbered, top }) {
         length: told.counted > 0 ? lengthOf(told, id) : 0,
         previous: before ? lengthOf(before, id) : 0,
         parts: [
-          ...scoreParts(told, id),
+          ...scoreParts(told, id, !!before), // or the earlier share would read as this one
           ...notesOf(told, id),
           ...(before ? [previousPart(before, id)] : []),
           ...outcomeParts(told, id),

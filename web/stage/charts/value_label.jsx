@@ -16,11 +16,11 @@ const NOTE_SIZE_MIN = 27;
 const COUNT_STEPS = 10;
 const COUNT_STEP_MS = 55;
 
-/** The number and, where it is a share, its percentage. @param {Told} told @param {string} id @returns {Part[]} */
-export function scoreParts(told, id) {
+/** The number and, where it is a share, its percentage. @param {Told} told @param {string} id @param {boolean} [has_zero_share] @returns {Part[]} */
+export function scoreParts(told, id, has_zero_share = false) {
   if (told.counted === 0) return [];
   const value = toNumber(valueOf(told, id) ?? 0),
-    share = value !== 0 && told.share(id);
+    share = (value !== 0 || has_zero_share) && told.share(id);
   return [{ kind: 'figure', text: told.figure(id), value: value || undefined }, ...noteParts(share ? [share] : [])];
 }
 
