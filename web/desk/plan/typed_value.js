@@ -37,7 +37,9 @@ function readDate(i18n, typed, may_be_year) {
 
 /** @param {I18n} i18n @param {string} typed @param {boolean} is_amount @param {string} money @returns {Reading} */
 function readFigure(i18n, typed, is_amount, money) {
-  const [value = '', other] = readNumber(i18n, typed, is_amount ? money : '');
+  const [value = '', other] = is_amount
+    ? readNumber(i18n, typed, money)
+    : readNumber(i18n, typed.replace(/[%٪]/u, ''), '');
   if (other !== undefined) return { problem: i18n.t('amount_which', { a: value, b: other }) };
   if (/^-?\d{1,12}(?:\.\d\d?)?$/u.test(value) && !(is_amount && value.startsWith('-'))) return { value };
   return { problem: is_amount && money ? i18n.t('amount_currency', { money }) : i18n.t('strategy_wrong_number') };

@@ -75,22 +75,26 @@ function Target({ row, name, outline, save }) {
     { t } = i18n,
     values = valuesOf(outline.fields),
     latest = keysUnder(values, `${row}/reading/`).sort().pop(),
+    unit = values[`${row}/unit`] ?? '',
+    is_percent = /^[%٪]$/u.test(unit),
     share = outline.progress[row];
   const [is_open, setOpen] = useState(false);
   /** @param {string} label @param {string} key @param {string} [date] */
   const figure = (label, key, date) =>
     key in values &&
-    `${t(label)}: \u2066${i18n.number(Number(values[key]))}\u2069${date ? ` (${date.length > 4 ? dateText(i18n, date) : inDigits(date, i18n.digits)})` : ''}`;
+    `${t(label)}: \u2066${is_percent ? i18n.percent(values[key]) : i18n.number(Number(values[key]))}\u2069${date ? ` (${date.length > 4 ? dateText(i18n, date) : inDigits(date, i18n.digits)})` : ''}`;
   return (
     <li class="card plan-row stack gap-1" data-indicator={row}>
-      <bdi class="strong">{name}</bdi>
+      <bdi class="strong">{unit && !is_percent ? `${name} (${unit})` : name}</bdi>
       <p>
         {joinFacts(
           figure('strategy_baseline', `${row}/baseline`, values[`${row}/baseline_date`]),
           latest && figure('strategy_latest', latest, latest.slice(-7)),
           figure('strategy_target', `${row}/target`, values[`${row}/target_date`]),
           share !== undefined &&
-            t('strategy_progress', { share: i18n.percent(String(Math.trunc(100 * toNumber(share) + 1e-9))) }),
+            t('strategy_progress', {
+              share: i18n.percent(String(Math.trunc(Number((100 * toNumber(share)).toFixed(6))))),
+            }),
         )}
       </p>
       {share !== undefined && <Meter value={Math.max(0, toNumber(share))} max={1} />}
