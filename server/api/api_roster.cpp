@@ -99,7 +99,9 @@ void api::post_roster(const net::request& asked, room_host* host, const answer& 
 void api::download_attendance(const net::request& asked, room_host* host, const answer& done) {
     host->query([this, asked, done, code = host->code()](room_queries& room) {
         const agenda& plan = room.state().plan();
-        const exporting::voice in(exporting::report_language(plan, net::language_wish(asked)), plan.languages, false);
+        const exporting::voice in(
+            best_match(net::language_wish(asked), plan.languages).value_or(plan.languages.front()), plan.languages,
+            false);
         auto make = [this, asked, done, code, in, title = in.text(plan.title),
                         lines = attendance_lines(in, room.state())] {
             const auto listed = read_roster(rooms_.log(), code);
