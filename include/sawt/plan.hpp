@@ -145,7 +145,7 @@ struct plan_loose_end {
 struct plan_vision {
     std::string item;
     local_text text;
-    std::uint64_t people = 0;  // 0 where ballots do not say it
+    std::uint64_t people = 0;  // 0 where ballots do not say it, and after a tie
     std::uint64_t ballots = 0;
 };
 

@@ -44,7 +44,7 @@ const votes = [
     params: { majority: '2/3' },
     ballots: choose('yes', 'yes', 'no'),
     is: 'rejected',
-    says: '2 in favour, 1 against. It needed 3 in favour',
+    says: '2 in favour, 1 against. It needed 3 of these votes',
   },
   {
     id: 'one-above',

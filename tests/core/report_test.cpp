@@ -170,7 +170,7 @@ TEST_CASE("the first page says of each vote what was decided, or what is missing
         R"([{"id":"a","text":"A"},{"id":"b","text":"B"},{"id":"c","text":"C"},{"id":"d","text":"D"},{"id":"e","text":"E"},{"id":"f","text":"F"}])";
     const auto told = GENERATE_COPY(values<one>({
         {"plurality", R"({"majority":"2/3"})", two, {{4, R"({"choice":"a"})"}, {2, R"({"choice":"b"})"}},
-            "Rejected. 4 in favour, 2 against. It needed 5 in favour"},
+            "Rejected. 4 in favour, 2 against. It needed 5 of these votes"},
         {"plurality", R"({"majority":"2/3"})", two, {{5, R"({"choice":"a"})"}, {1, R"({"choice":"b"})"}},
             "Approved. 5 in favour, 1 against"},
         {"plurality", R"({"majority":"2/3"})", six, {{4, R"({"choice":"a"})"}, {2, R"({"choice":"b"})"}},

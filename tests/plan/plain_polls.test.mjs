@@ -80,3 +80,15 @@ test('a tie is nothing to decide, a ranking is in order, and open answers are a 
   assert.equal(report.match(/^- Answer .$/gm).length, 5);
   assert.doesNotMatch(report, /mention/);
 });
+
+test('the minutes give both results of a poll that was asked twice', async (t) => {
+  const options = ['Four', 'Ten'].map((text) => ({ id: text, text })),
+    items = [{ id: 'v', kind: 'vote', title: 'Sample', method: 'plurality', decides: false, options }],
+    day = await StrategyDay.open(t, { languages: ['en'], items }),
+    choosing = (...choices) => choices.map((choice) => ({ choice }));
+  await day.holds('v', choosing('Ten', 'Ten', 'Four'));
+  await day.desk.act('round', { item: 'v' });
+  await day.holds('v', choosing('Four', 'Four', 'Four'), 2);
+  const text = wordText(await day.file('minutes.docx')).replace(/\p{Cf}/gu, '');
+  assert.match(text, /Round 1 of 2: Ten \(2\b.*Four \(1\b/u);
+});

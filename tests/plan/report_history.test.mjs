@@ -46,7 +46,7 @@ test('a reopening, a runoff and new working groups are told in order, and transl
   const report = String(await day.file('report.html?lang=en')),
     [sheet] = report.split('data-item="priorities"')[1].split('</section>');
   assert.match(sheet, /data-event="reopened".*data-event="runoff"/su);
-  assert.match(textOf(sheet), /translation was added or changed after voting began: 6\./u);
+  assert.match(textOf(sheet), /were translated after voting began: 6\./u);
   assert.doesNotMatch(report, /Edited after/u);
 
   const short = String(await day.file('report.html?lang=en&annex=0'));

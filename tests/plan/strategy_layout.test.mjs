@@ -28,7 +28,7 @@ test('the room chooses a vision, and the profile and the evaluation are printed 
   );
   await day.holds(
     sex.id,
-    [...'11112222'].map((choice) => ({ choice })),
+    [...'11132222'].map((choice) => ({ choice })),
   );
   await day.holds(
     age.id,
@@ -43,9 +43,11 @@ test('the room chooses a vision, and the profile and the evaluation are printed 
   const lines = await linesOf(day);
   assert.ok(lines.indexOf('Twice the exports') < lines.lastIndexOf('How it was decided'), 'in the summary');
   assert.ok(!lines.includes('Typed by the organisers'));
-  assert.deepEqual(after(lines, 'What is your sex?', 8).slice(2), ['Female', '4', 'Male', '4', 'Total', '8']);
-  // The one person over 60 could be worked out from the total, so the next smallest answer joins them.
-  assert.deepEqual(after(lines, 'How old are you?', 8).slice(2), ['Under 30', '5', 'Other answers', '3', 'Total', '8']);
+  assert.equal(after(lines, 'What is your sex?', 10).slice(2).join(' '), 'Female 3 Male 4 Prefer not to say 1 Total 8');
+  assert.match(
+    after(lines, 'How old are you?', 14).join(' '),
+    /Under 30 5 30 to 44 2 45 to 59 0 60 or over 1 .*Total 8/u,
+  );
   assert.ok(lines.includes('How was the day?'));
 });
 
@@ -73,4 +75,20 @@ test('a request names its projects, a percentage has its sign, and the slides ha
     plain(slidesText(await day.file('slides.pptx?lang=en'))),
     /Sample background[^]*Action plan[^]*Sample governance[^]*Sample priority 3/u,
   );
+});
+
+test('a vision that won a tie-break is not credited with the tied count', async (t) => {
+  const day = await sizedDay(t, 2),
+    options = ['Known for quality', 'Twice the exports'].map((text, at) => ({ id: `s${at}`, text }));
+  await day.add({ id: 'vision', kind: 'vote', title: 'Sample', method: 'approval', role: 'vision', options });
+  await day.holds('vision', [{ approve: ['s0'] }, { approve: ['s1'] }]);
+  await day.desk.act('tiebreak', { item: 'vision', options: ['s1'] });
+  const lines = await linesOf(day);
+  assert.equal(lines[lines.indexOf('Twice the exports') + 1], 'Vision, chosen by participants in a vote');
+});
+
+test('an option that ties for the first place in every group is not said to be in no group’s top', async (t) => {
+  const text = (await linesOf(await sizedDay(t, 5, { group_count: 5 }))).join('\n');
+  assert.match(text, /Where the groups agree/u);
+  assert.doesNotMatch(text, /No option is/u);
 });

@@ -18,6 +18,10 @@ export function wordingNote(i18n, languages, lang) {
   const wording = bestMatch([lang, ...languages], Object.keys(wordings)) ?? 'en',
     language = nameIn(wording, i18n.lang) ?? wording;
   return [
+    lang === 'en' &&
+      !bestMatch([lang], languages) &&
+      offeredLanguages(languages).includes(lang) &&
+      i18n.t('file_own_texts'),
     !bestMatch([lang], [wording]) && i18n.t('file_wording', { language }),
     !LANGS.includes(wording) && i18n.t('file_machine_wording', { language }),
   ]

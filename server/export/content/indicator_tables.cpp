@@ -137,7 +137,7 @@ strategy_part targets_part(const voice& in, const strategy_plan& plan) {
     strategy_part part = table_part(in, words::indicators,
         {words::framework_level, words::indicator, words::indicator_baseline, words::indicator_latest,
             words::indicator_target, words::indicator_progress},
-        {14, 34, 13, 13, 13, 13});
+        {14, 31, 13, 13, 13, 16});
     for (const framework_result& result : framework_results(in, plan))
         for (const plan_indicator& one : result.details->indicators) {
             if (!one.baseline && !one.target && one.target_date.empty() && one.readings.empty()) continue;

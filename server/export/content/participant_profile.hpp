@@ -5,7 +5,7 @@
 
 namespace sawt::exporting {
 
-// Answers that fewer than `limit` people gave are combined, with more answers if they would still be too few.
-strategy_part profile_part(const voice& in, const decision& of, std::uint64_t limit);
+// Each answer with its total. The poll is secret, so a small total is linked to no other answer.
+strategy_part profile_part(const voice& in, const decision& of);
 
 }  // namespace sawt::exporting

@@ -141,7 +141,7 @@ document_parts participants_chapter(const voice& in, const minutes& told, bool h
     document_parts parts{groups_part(in, told)};
     for (const decision& one : told.decisions) {
         if (!has_final_result(one) || !one.has_result()) continue;
-        if (one.role == item_role::profile) parts.push_back(profile_part(in, one, told.plan.rules.group_limit));
+        if (one.role == item_role::profile) parts.push_back(profile_part(in, one));
         if (one.role == item_role::evaluation && has_evaluation)
             parts.push_back(subsection(result_part(in, told, one, isolated(in.text(one.plan.title)), {})));
     }
@@ -166,6 +166,13 @@ strategy_part vote_section(const voice& in, const minutes& told, const std::vect
     for (const history_line& line : history)
         if (line.vote == &of && line.kind == "runoff" && !of.decided.runoffs.empty())
             part.paragraphs.push_back(line.text);
+    // A poll is often asked before and after a discussion, and then both results are the finding.
+    for (const decision& other : told.decisions)
+        if (!decides(of.plan) && other.plan.id == of.plan.id && other.round != of.round && other.ballots > 0 &&
+            other.status == item_status::closed && !other.is_void() && other.has_result())
+            part.paragraphs.push_back(in(words::pair,
+                in(words::round, in.number(std::uint64_t{other.round}), in.number(std::uint64_t{other.rounds})),
+                foremost(in, other)));
     return subsection(std::move(part));
 }
 

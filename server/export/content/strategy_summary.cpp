@@ -120,9 +120,9 @@ std::vector<strategy_part> summary_page(const voice& in, const strategy_record& 
         parts.push_back(subsection(std::move(part)));
     parts.push_back(subsection({std::string(in(words::how_decided)),
         without_empty(
-            {as_paragraph({attendance_text(in, told), voters_sentence(in, plan), projects_sentences(in, plan)}),
-                std::string(plan.added.has_content ? in(words::who_decided) : "")}),
+            {as_paragraph({attendance_text(in, told), voters_sentence(in, plan), projects_sentences(in, plan)})}),
         {}, {}}));
+    if (plan.added.has_content) parts.back().notes.emplace_back(in(words::who_decided));
     return parts;
 }
 

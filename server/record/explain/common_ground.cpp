@@ -8,7 +8,7 @@ namespace sawt {
 
 namespace {
 
-enum class placing : std::uint8_t { neither, top, bottom };
+enum class placing : std::uint8_t { neither, top, bottom, tied_for_top };
 
 struct group_placings {
     sentence name;
@@ -30,6 +30,7 @@ std::vector<placing> placings_in(const facts& f, const group_outcome& group, std
     std::size_t first = 0;
     for (const auto& tier : group.result.ranking) {
         const placing place = first + tier.size() <= top ? placing::top
+            : first < top                                ? placing::tied_for_top
             : first >= bottom                            ? placing::bottom
                                                          : placing::neither;
         first += tier.size();
@@ -69,20 +70,23 @@ void tell_common_ground(const facts& f, telling& t) {
 
     std::vector<std::uint32_t> shared;
     std::size_t divisive = 0;
+    bool may_be_shared = false;  // depending on how ties are read
     for (const std::uint32_t option : f.order()) {
         if (std::find(annulled.begin(), annulled.end(), f.id(option)) != annulled.end()) continue;
         const enumeration high = groups_placing(groups, option, placing::top);
         const enumeration low = groups_placing(groups, option, placing::bottom);
         if (high.of.size() == groups.size()) shared.push_back(option);
+        may_be_shared = may_be_shared ||
+            high.of.size() + groups_placing(groups, option, placing::tied_for_top).of.size() == groups.size();
         if (high.of.empty() || low.of.empty() || ++divisive > divisive_max) continue;
         t.divides.push_back({say::divides, {{"name", f.name(option)}, {"high", high}, {"low", low}}});
     }
     if (divisive > divisive_max) t.divides.push_back({say::divides_more, {{"n", rational(divisive - divisive_max)}}});
     const argument n{"n", rational(top)};
-    if (shared.empty())
-        t.common.push_back({say::nothing_shared, {n}});
-    else
+    if (!shared.empty())
         t.common.push_back({say::shared_by_all, {n, {"names", names_of(f, shared)}}});
+    else if (!may_be_shared)
+        t.common.push_back({say::nothing_shared, {n}});
 }
 
 }  // namespace sawt

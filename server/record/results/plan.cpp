@@ -171,10 +171,12 @@ private:
             const bool is_vision = it->plan.role == item_role::vision && !it->plan.runoff_of;
             const auto vote = is_vision ? held(of_, *it, admits_) : std::nullopt;
             if (!vote || vote->decided.options.size() != 1) continue;
+            // The count of a tied vote is not what chose the vision.
+            const bool was_tied = !vote->decided.runoffs.empty() || vote->decided.tie_break;
             for (std::uint32_t at = 0; at < it->plan.options.size(); ++at)
                 if (vote->decided.adopts(it->plan.options[at].id))
-                    plan_.vision = plan_vision{
-                        it->plan.id, it->plan.options[at].text, supporters(*vote, at), vote->round->ballots_told()};
+                    plan_.vision = plan_vision{it->plan.id, it->plan.options[at].text,
+                        was_tied ? 0 : supporters(*vote, at), vote->round->ballots_told()};
         }
     }
 

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 
 import { offeredLanguages, wordingNote } from '../../records/wording_note.js';
 
-const i18n = { lang: 'en', t: (key, { language }) => `${key}(${language})` };
+const i18n = { lang: 'en', t: (key, { language = '' } = {}) => `${key}(${language})` };
 
 test('English is on offer beside a language that has no reviewed wording', () => {
   assert.deepEqual(offeredLanguages(['tr']), ['tr', 'en']);
@@ -15,7 +15,8 @@ test('English is on offer beside a language that has no reviewed wording', () =>
 
 test('a note names a machine translation, and a wording in another language', () => {
   assert.equal(wordingNote(i18n, ['tr'], 'tr'), 'file_machine_wording(Turkish)');
-  assert.equal(wordingNote(i18n, ['tr'], 'en'), '');
+  assert.equal(wordingNote(i18n, ['tr'], 'en'), 'file_own_texts()');
+  assert.equal(wordingNote(i18n, ['tr', 'en'], 'en'), '');
   assert.equal(wordingNote(i18n, ['am', 'fr'], 'am'), 'file_wording(French)');
   assert.equal(wordingNote(i18n, ['am'], 'am'), 'file_wording(English)');
   assert.equal(wordingNote(i18n, ['ku', 'tr'], 'ku'), 'file_wording(Turkish) file_machine_wording(Turkish)');
