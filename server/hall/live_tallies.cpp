@@ -20,6 +20,7 @@ void live_tallies::follow(std::uint32_t seat, session& who, std::string item) {
     ++following_;
     const tally* news = news_for(one);
     if (news != nullptr && !send(one, *news, std::chrono::steady_clock::now())) schedule();
+    one.not_before = {};  // a phone follows as it votes, and the next tally has its own ballot
 }
 
 void live_tallies::unfollow(std::uint32_t seat) {
