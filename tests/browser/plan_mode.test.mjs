@@ -72,6 +72,11 @@ inEachEngine('the Plan mode', (place) => {
     await hasStatus(desk, 'saved');
     const word = (await wordOf(day)).map(({ text }) => text).join('\n');
     assert.match(word, /\(employees\)\n12\n.*How many do you employ\?/u);
+
+    await fill(desk, '/unit', '');
+    await fill(desk, '/target', '35 %');
+    await hasStatus(desk, 'saved');
+    assert.ok((await wordOf(day)).some(({ text }) => text === '35%'));
   });
 
   test('the languages of the documents and of the writing are kept', async (t) => {

@@ -90,5 +90,5 @@ test('the minutes give both results of a poll that was asked twice', async (t) =
   await day.desk.act('round', { item: 'v' });
   await day.holds('v', choosing('Four', 'Four', 'Four'), 2);
   const text = wordText(await day.file('minutes.docx')).replace(/\p{Cf}/gu, '');
-  assert.match(text, /Round 1 of 2: Ten \(2\b.*Four \(1\b/u);
+  assert.match(text, /Round 1 of 2: Ten \(2\b.*Four \(1\b.*\nRound 2 of 2: Four \(3\b/u);
 });

@@ -66,11 +66,17 @@ test('a request names its projects, a percentage has its sign, and the slides ha
   const day = await sizedDay(t, 2);
   await fillPlan(day, ([key]) => !key.endsWith('/unit'));
   const [{ target }] = JSON.parse(await day.running.read('strategy')).objectives;
-  await day.desk.act('plan', { base: 0, set: { [`${target}:indicator/1/unit`]: '%' } });
+  await day.desk.act('plan', {
+    base: 0,
+    set: { [`${target}:indicator/1/unit`]: '%', [`${target}:indicator/1/reading/2027-09`]: '1' },
+  });
   const text = (await linesOf(day)).join('\n');
   assert.match(text, /Sample fund: .*10,000 requested for projects 1\.1 “Sample project”, 2\.1 “Sample project”/u);
   assert.match(text, /from 2% to 30% by June 2029/u);
-  assert.match(plain(wordText(await day.file('progress.docx?lang=en'))), /Sources of funding[^]*Sample fund/u);
+  assert.match(
+    plain(wordText(await day.file('progress.docx?lang=en'))),
+    /Worse than the baseline[^]*Sources of funding[^]*Sample fund/u,
+  );
   assert.match(
     plain(slidesText(await day.file('slides.pptx?lang=en'))),
     /Sample background[^]*Action plan[^]*Sample governance[^]*Sample priority 3/u,

@@ -47,6 +47,12 @@ strategy_cell latest_cell(const voice& in, const plan_indicator& of) {
                                : dated_figure(in, of, of.readings.back().value, of.readings.back().month);
 }
 
+// A negative share would read as a reduction that was achieved.
+strategy_cell progress_cell(const voice& in, const std::optional<rational>& share) {
+    if (!share) return {};
+    return plain_cell(*share < 0 ? std::string(in(words::indicator_setback)) : in.percent(to_percent(*share)));
+}
+
 // The other columns share the width.
 void drop_empty_columns(strategy_table& table) {
     if (table.rows.empty()) return;
@@ -143,8 +149,7 @@ strategy_part targets_part(const voice& in, const strategy_plan& plan) {
             if (!one.baseline && !one.target && one.target_date.empty() && one.readings.empty()) continue;
             const auto share = one.progress();
             part.table.rows.push_back({plain_cell(result.level), {indicator_label(one), result.text},
-                baseline_cell(in, one), latest_cell(in, one), target_cell(in, one),
-                plain_cell(share ? in.percent(to_percent(*share)) : "")});
+                baseline_cell(in, one), latest_cell(in, one), target_cell(in, one), progress_cell(in, share)});
             if (share && part.notes.empty()) part.notes.emplace_back(in(words::indicator_progress_is));
         }
     drop_empty_columns(part.table);

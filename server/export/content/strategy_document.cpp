@@ -159,6 +159,23 @@ word chapter_of(const decision& of) {
     return words::document_polls;
 }
 
+// A poll is often asked before and after a discussion, and then each result is a finding. The round in the chart is
+// last, as its caption. Nothing if there is no other round.
+std::vector<std::string> round_results(const voice& in, const minutes& told, const decision& of) {
+    const auto result = [&](const decision& one) {
+        return in(words::pair,
+            in(words::round, in.number(std::uint64_t{one.round}), in.number(std::uint64_t{one.rounds})),
+            foremost(in, one));
+    };
+    std::vector<std::string> lines;
+    for (const decision& other : told.decisions)
+        if (!decides(of.plan) && other.plan.id == of.plan.id && other.round != of.round && other.ballots > 0 &&
+            other.status == item_status::closed && !other.is_void() && other.has_result())
+            lines.push_back(result(other));
+    if (!lines.empty()) lines.push_back(result(of));
+    return lines;
+}
+
 strategy_part vote_section(const voice& in, const minutes& told, const std::vector<history_line>& history,
     const decision& of, std::string title, std::string lead) {
     strategy_part part =
@@ -166,13 +183,7 @@ strategy_part vote_section(const voice& in, const minutes& told, const std::vect
     for (const history_line& line : history)
         if (line.vote == &of && line.kind == "runoff" && !of.decided.runoffs.empty())
             part.paragraphs.push_back(line.text);
-    // A poll is often asked before and after a discussion, and then both results are the finding.
-    for (const decision& other : told.decisions)
-        if (!decides(of.plan) && other.plan.id == of.plan.id && other.round != of.round && other.ballots > 0 &&
-            other.status == item_status::closed && !other.is_void() && other.has_result())
-            part.paragraphs.push_back(in(words::pair,
-                in(words::round, in.number(std::uint64_t{other.round}), in.number(std::uint64_t{other.rounds})),
-                foremost(in, other)));
+    std::ranges::move(round_results(in, told, of), std::back_inserter(part.paragraphs));
     return subsection(std::move(part));
 }
 

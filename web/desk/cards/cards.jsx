@@ -193,7 +193,7 @@ function Outputs({ list, task }) {
 
   async function download() {
     const response = await list.request(`attendance.xlsx?lang=${lang}`);
-    saveFile(await response.blob(), `attendance-${desk.code}-${lang}.xlsx`);
+    saveFile(await response.blob(), `attendance-${desk.code}.xlsx`);
   }
   function reissueAll() {
     const effect = t(isSurveyRunning(desk.state) ? 'cards_reissue_all_survey' : 'cards_reissue_all_rounds');

@@ -11,10 +11,10 @@ import { readTyped, understood } from './typed_value.js';
 const ROWS = { sentence: 2, text: 5 };
 const EXAMPLES = { month: '2027-03', date: '2029' };
 
-/** @param {{at: string, label: string, type?: import('./typed_value.js').FieldType, hint?: string, placeholder?: string}} props `at` is the field's key */
-export function PlanField({ at, label, type = 'line', hint, placeholder }) {
+/** @param {{at: string, label: string, type?: import('./typed_value.js').FieldType, hint?: string, placeholder?: string, unit_at?: string}} props `at` is the field's key, and `unit_at` that of its unit */
+export function PlanField({ at, label, type = 'line', hint, placeholder, unit_at }) {
   const { t, i18n } = useDesk(),
-    { store, outline } = usePlan();
+    { store, outline, values } = usePlan();
   // Saving tidies the text, which must not move the caret.
   const [last, setLast] = useState({ typed: '', value: /** @type {string | undefined} */ (undefined) });
   const draft = store.draftAt(at),
@@ -26,6 +26,8 @@ export function PlanField({ at, label, type = 'line', hint, placeholder }) {
     const reading = readTyped(i18n, type, typed, outline);
     setLast({ typed, value: 'value' in reading ? reading.value : undefined });
     store.type(at, typed, reading);
+    // The figure is saved without its sign.
+    if (unit_at && !values[unit_at] && /[%٪]/u.test(typed)) store.type(unit_at, '%', { value: '%' });
   }
   const limit = type === 'text' && t('strategy_text_hint', { most: outline.limits.text });
   return (

@@ -80,14 +80,19 @@ export function Indicators({ owner }) {
                 hint={given && !values[`${row}/name`] ? t('strategy_given_name') : ''}
               />
               <div class="plan-grid">
-                <PlanField at={`${row}/baseline`} type="number" label={t('strategy_baseline')} />
+                <PlanField
+                  at={`${row}/baseline`}
+                  unit_at={`${row}/unit`}
+                  type="number"
+                  label={t('strategy_baseline')}
+                />
                 <PlanField
                   at={`${row}/baseline_date`}
                   type="date"
                   label={t('strategy_baseline_date')}
                   placeholder="2026"
                 />
-                <PlanField at={`${row}/target`} type="number" label={t('strategy_target')} />
+                <PlanField at={`${row}/target`} unit_at={`${row}/unit`} type="number" label={t('strategy_target')} />
                 <PlanField at={`${row}/target_date`} type="date" label={t('strategy_target_date')} />
               </div>
               {!values[`${row}/baseline`] && <BaselineFromRoom row={row} />}

@@ -92,9 +92,9 @@ function Target({ row, name, outline, save }) {
           latest && figure('strategy_latest', latest, latest.slice(-7)),
           figure('strategy_target', `${row}/target`, values[`${row}/target_date`]),
           share !== undefined &&
-            t('strategy_progress', {
-              share: i18n.percent(String(Math.trunc(Number((100 * toNumber(share)).toFixed(6))))),
-            }),
+            (toNumber(share) < 0
+              ? t('strategy_setback')
+              : t('strategy_progress', { share: i18n.percent(String(Math.trunc(100 * toNumber(share) + 1e-9))) })),
         )}
       </p>
       {share !== undefined && <Meter value={Math.max(0, toNumber(share))} max={1} />}
