@@ -74,7 +74,7 @@ test('a request names its projects, a percentage has its sign, and the slides ha
   assert.match(text, /Sample fund: .*10,000 requested for projects 1\.1 “Sample project”, 2\.1 “Sample project”/u);
   assert.match(text, /from 2% to 30% by June 2029/u);
   assert.match(
-    plain(wordText(await day.file('progress.docx?lang=en'))),
+    plain(wordText(await day.file('progress.docx?lang=en&date=2027-12-31'))),
     /Worse than the baseline[^]*Sources of funding[^]*Sample fund/u,
   );
   assert.match(
