@@ -48,6 +48,7 @@ const messages = {
   address: [{ host: marks(MESSAGE) }],
   arrivals: [{ item: marks(MESSAGE), round: 1 }],
   rest: [{ text: marks(MESSAGE) }],
+  follow: [{ item: marks(MESSAGE) }],
   ping: [{ t: marks(MESSAGE) }],
 };
 

@@ -384,6 +384,14 @@ function slidesHold(files, plan, lang) {
       plan.objectives.length > 0
         ? { ideas: document_room_ideas, priorities: document_priorities, first: document_selection }
         : {};
+  // A strategy has its tables before the votes.
+  const tables =
+    plan.objectives.length > 0
+      ? slides.splice(
+          0,
+          slides.findIndex(({ rows }) => rows.length === 0),
+        )
+      : [];
   for (const vote of plan.votes.filter(({ status, params }) => status === 'closed' && !params?.categories)) {
     const { texts, has_chart } = slides.shift();
     assert.equal(texts[0], headings[vote.id] ?? log.pick(vote.title));
@@ -413,11 +421,12 @@ function slidesHold(files, plan, lang) {
     ...plan.objectives.map((one, at) => [number(at + 1), log.objective(one)]),
     ...log.chosen.map((one) => [log.project(one), log.cost(one.cost)]),
   ];
-  const rows = slides.flatMap((slide) => slide.rows);
+  tables.push(...slides);
+  const rows = tables.flatMap((slide) => slide.rows);
   assert.equal(rows.length, facts.length);
   rows.forEach((row, at) => saysOnly(row.filter(Boolean), facts[at]));
   saysOnly(
-    slides.flatMap(({ texts }) => texts),
+    tables.flatMap(({ texts }) => texts),
     log.total,
   );
 }
@@ -451,8 +460,8 @@ test('a whole day: every word and number of the Word file and the slides is in t
     ['word/document.xml', checkOf('first'), checkOf('helpers')],
     ['word/charts/chart1.xml', '<c:v>9<', '<c:v>8<'],
     ['ppt/charts/chart1.xml', '<c:v>9<', '<c:v>8<'],
-    ['ppt/slides/slide6.xml', '5 of 5', '4 of 5'],
-    ['ppt/slides/slide9.xml', '39%', '40%'],
+    ['ppt/slides/slide8.xml', '5 of 5', '4 of 5'],
+    ['ppt/slides/slide4.xml', '39%', '40%'],
   ];
   const files = {
     word: unzipped(await day.file('plan.docx?lang=en')),

@@ -29,8 +29,9 @@ std::vector<placing> placings_in(const facts& f, const group_outcome& group, std
     std::vector<placing> all(f.options(), placing::neither);
     std::size_t first = 0;
     for (const auto& tier : group.result.ranking) {
+        const bool is_last = &tier == &group.result.ranking.back();  // such as all options without a vote
         const placing place = first + tier.size() <= top ? placing::top
-            : first < top                                ? placing::tied_for_top
+            : first < top && !is_last                    ? placing::tied_for_top
             : first >= bottom                            ? placing::bottom
                                                          : placing::neither;
         first += tier.size();
