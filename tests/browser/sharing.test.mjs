@@ -40,7 +40,8 @@ inEachEngine(
 
       const slides = await downloads(records, '[data-act="download-slides"]');
       assert.equal(slides.name, `${TITLE} - Diapositives - fr.pptx`);
-      assert.equal(slidesOf(unzipped(slides.bytes))[5].texts[0], 'Priorités');
+      const titles = slidesOf(unzipped(slides.bytes)).map(({ texts }) => texts[0]);
+      assert.match(titles.join('\n'), /^Plan d’action$[^]*^Priorités$/mu);
       assert.equal((await downloads(records, '[data-act="download-csv"]')).name, `${TITLE} - CSV - fr.csv`);
 
       const showsChart = (text) =>
