@@ -248,7 +248,7 @@ export const goals = [
       {
         name: 'memory growth per stalled phone',
         unit: 'KB',
-        of: ([{ server, stalled }]) => server.own_kb_grown_while_measured / stalled.phones,
+        of: ([{ server, stalled }]) => Math.max(0, server.own_kb_grown_while_measured) / stalled.phones,
         most: 1,
       },
     ],
