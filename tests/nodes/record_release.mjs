@@ -12,6 +12,7 @@ import { entriesOf } from '../kill/ledger.mjs';
 import { recordFeatures } from '../releases/features.mjs';
 import { recordTiedDay } from '../releases/features_0_4.mjs';
 import { recordMeeting } from '../releases/features_0_5.mjs';
+import { recordStrategy } from '../releases/features_0_6.mjs';
 import { sampleAgenda } from '../support/agenda.mjs';
 import { runAsync, scratchFolder } from '../support/program.mjs';
 import { until } from '../support/until.mjs';
@@ -57,6 +58,7 @@ const expected = { logKey: node.workshop.log_key, keys: node.workshop.keys, chec
 expected.features = await recordFeatures(node.ready);
 expected.tiedDay = await recordTiedDay(node.ready);
 expected.meeting = await recordMeeting(node.ready);
+expected.strategy = await recordStrategy(node.ready);
 await node.end('SIGTERM');
 const dump = await tool('pg_dump', '--no-owner', databases.address());
 await databases.stop();

@@ -17,6 +17,7 @@ import { closedRounds, serve } from './client.mjs';
 import { assertFeatures, read } from './features.mjs';
 import { assertTiedDay } from './features_0_4.mjs';
 import { assertMeeting, meetingContent } from './features_0_5.mjs';
+import { assertStrategy } from './features_0_6.mjs';
 
 const recorded = fileURLToPath(new URL('data', import.meta.url));
 
@@ -36,11 +37,16 @@ for (const { version, expected } of releases)
     t.after(() => server.end());
     assert.equal(server.ready.admin_key, expected.admin_key);
     assert.deepEqual(server.workshop, expected.workshop);
-    const others = (expected.features ? 2 : 0) + (expected.tied_day ? 1 : 0) + (expected.meeting ? 2 : 0);
+    const others =
+      (expected.features ? 2 : 0) +
+      (expected.tied_day ? 1 : 0) +
+      (expected.meeting ? 2 : 0) +
+      (expected.strategy ? 2 : 0);
     assert.equal(server.ready.workshops.length, 1 + others);
     if (expected.features) await assertFeatures(server.ready, expected.features);
     if (expected.tied_day) await assertTiedDay(server.ready, expected.tied_day);
     if (expected.meeting) await assertMeeting(server.ready, expected.meeting);
+    if (expected.strategy) await assertStrategy(server.ready, expected.strategy);
     if (expected.online_url)
       assert.equal((await (await admin(server.ready, 'online')).json()).unconfirmed_url, expected.online_url);
     assert.equal(await server.get('checkpoint'), expected.checkpoint);
@@ -98,6 +104,10 @@ for (const { version, expected } of releases.filter((one) => one.expected.tied_d
     if (expected.meeting) {
       assert.equal((await opened(first, 'meeting')).outcome, 'added');
       assert.deepEqual(await meetingContent(first.ready, expected.meeting), expected.meeting.content);
+    }
+    if (expected.strategy) {
+      for (const name of ['strategy', 'assembly']) assert.equal((await opened(first, name)).outcome, 'added');
+      await assertStrategy(first.ready, expected.strategy);
     }
 
     assert.equal((await opened(second, 'encrypted', { passphrase: expected.passphrase })).outcome, 'added');

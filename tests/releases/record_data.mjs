@@ -12,6 +12,7 @@ import { agendaOf, closedRounds, serve, vote } from './client.mjs';
 import { recordFeatures } from './features.mjs';
 import { recordTiedDay } from './features_0_4.mjs';
 import { recordMeeting } from './features_0_5.mjs';
+import { recordStrategy } from './features_0_6.mjs';
 
 const beside = (ending) => fileURLToPath(new URL(`data/${process.argv[2]}${ending}`, import.meta.url));
 const pick = (index) => 'aabac'[index % 5];
@@ -58,6 +59,7 @@ const expected = {
   features: await recordFeatures(server.ready),
   tied_day: await recordTiedDay(server.ready),
   meeting: await recordMeeting(server.ready),
+  strategy: await recordStrategy(server.ready),
   passphrase: 'عبارة تجريبية',
   online_url: 'https://vote.example.org',
 };
@@ -68,6 +70,8 @@ for (const [name, options] of Object.entries(files))
 writeFileSync(join(path, 'cards.sawt'), await save(server.ready, expected.features.day.code));
 writeFileSync(join(path, 'survey.sawt'), await save(server.ready, expected.features.survey.code));
 writeFileSync(join(path, 'meeting.sawt'), await save(server.ready, expected.meeting.code));
+writeFileSync(join(path, 'strategy.sawt'), await save(server.ready, expected.strategy.day.code));
+writeFileSync(join(path, 'assembly.sawt'), await save(server.ready, expected.strategy.assembly.code));
 await server.end('SIGTERM');
 writeFileSync(beside('.json'), `${JSON.stringify(expected, null, 2)}\n`);
 const members = ['data', ...readdirSync(path).filter((name) => name.endsWith('.sawt'))];
