@@ -18,7 +18,8 @@ namespace {
 using shape = result_chart::shape;
 
 constexpr double mm_per_point = 25.4 / 72;
-constexpr double label_share_max = 0.48;  // of a chart's width
+constexpr double label_share_max = 0.48, margin_share = 0.05;  // of a chart's width
+constexpr double character_width = 0.54;                       // of the font size
 
 std::string decimal_text(double value) {
     const double size = std::clamp(std::abs(value), 0.0, 1e18), whole = std::floor(size + 5e-7);
@@ -122,12 +123,42 @@ std::string title_xml(const std::string& text, const chart_style& style) {
     return "<c:title>" + rich_text(text, "55606B", style) + R"(<c:overlay val="0"/></c:title>)";
 }
 
-std::string value_labels(const result_chart& chart, const std::string& colour) {
+double label_width_mm(std::size_t length, const chart_style& style) {
+    return static_cast<double>(length + 3) * character_width * style.points * mm_per_point;
+}
+
+double label_share(const result_chart& chart, const chart_style& style) {
+    return std::clamp(
+        label_width_mm(chart.label_length, style) / static_cast<double>(style.width_mm), 0.12, label_share_max);
+}
+
+// Whether a segment's number would touch the one before it, so that 2 and 3 read as 23.
+bool is_crowded(const result_chart& chart, std::size_t series, std::size_t row, const chart_style& style) {
+    const double plot_mm = (1 - label_share(chart, style) - margin_share) * static_cast<double>(style.width_mm);
+    const double digit = character_width * style.points * mm_per_point * chart.along.to / plot_mm;
+    double start = 0, taken = -chart.along.to;
+    bool crowded = false;
+    for (std::size_t i = 1; i <= series; ++i) {  // the first series is the invisible offset
+        const double value = chart.all_series[i].values[row].value_or(0), centre = start + value / 2;
+        const double half = digit * static_cast<double>(decimal_text(value).size()) / 2;
+        crowded = value > 0 && centre - half < taken + digit / 2;
+        if (value > 0 && !crowded) taken = centre + half;
+        start += value;
+    }
+    return crowded;
+}
+
+std::string value_labels(
+    const result_chart& chart, std::size_t series, const std::string& colour, const chart_style& style) {
     const bool is_stacked = chart.is == shape::stacked;
+    std::string hidden;
+    for (std::size_t row = 0; is_stacked && row < chart.categories.size(); ++row)
+        if (is_crowded(chart, series, row, style))
+            hidden += fmt::format(R"(<c:dLbl><c:idx val="{}"/><c:delete val="1"/></c:dLbl>)", row);
     return fmt::format(
-        R"(<c:dLbls><c:numFmt formatCode="{format}" sourceLinked="0"/><c:spPr><a:noFill/></c:spPr><c:txPr><a:bodyPr/>)"
+        R"(<c:dLbls>{hidden}<c:numFmt formatCode="{format}" sourceLinked="0"/><c:spPr><a:noFill/></c:spPr><c:txPr><a:bodyPr/>)"
         R"(<a:p><a:pPr><a:defRPr b="1">{ink}</a:defRPr></a:pPr></a:p></c:txPr>{place}</c:dLbls>)",
-        "format"_a = is_stacked ? "General;;" : "General",  // an empty segment has no label
+        "hidden"_a = hidden, "format"_a = is_stacked ? "General;;" : "General",  // an empty segment has no label
         "ink"_a = colour_xml(is_stacked && is_dark(colour) ? "FFFFFF" : "17212B"),
         "place"_a = label_place(is_stacked ? "ctr" : "outEnd", true));
 }
@@ -147,8 +178,9 @@ std::string bar_series(const result_chart& chart, std::size_t index, const chart
     const std::string& colour = is_stacked ? series.colour : chart.colour;
     return series_start(index, reference(true, index + 1, 1, 1, cached_point(0, cell_xml(series.name, rtl)))) +
         solid_fill(colour) + R"(<c:invertIfNegative val="0"/>)" + fills +
-        (colour.empty() ? "" : value_labels(chart, colour)) + "<c:cat>" + reference(true, 0, 2, count, categories) +
-        "</c:cat><c:val>" + reference(false, index + 1, 2, count, values) + "</c:val></c:ser>";
+        (colour.empty() ? "" : value_labels(chart, index, colour, style)) + "<c:cat>" +
+        reference(true, 0, 2, count, categories) + "</c:cat><c:val>" + reference(false, index + 1, 2, count, values) +
+        "</c:val></c:ser>";
 }
 
 std::string point_series(const result_chart& chart, std::size_t row, const chart_style& style) {
@@ -183,10 +215,6 @@ std::string step_xml(const result_chart::axis& of) {
     return of.is_scale && std::abs(of.to - of.from) <= 12 ? R"(<c:majorUnit val="1"/>)" : "";
 }
 
-double label_width_mm(std::size_t length, const chart_style& style) {
-    return static_cast<double>(length + 3) * 0.54 * style.points * mm_per_point;
-}
-
 // In lines of text: above the bars for the unit, and below them for a scale or a legend.
 constexpr double lines_above = 2.4;
 double lines_below(shape of) { return of == shape::stacked ? 3.6 : 2; }
@@ -194,14 +222,12 @@ double lines_below(shape of) { return of == shape::stacked ? 3.6 : 2; }
 // Programs give labels little room by themselves, and then leave some of them out.
 std::string bars_layout(const result_chart& chart, const chart_style& style) {
     const double line = style.points * mm_per_point / static_cast<double>(style.height_mm);
-    const double labels = std::clamp(
-        label_width_mm(chart.label_length, style) / static_cast<double>(style.width_mm), 0.12, label_share_max);
-    const double margin = 0.05, top = lines_above * line;
+    const double labels = label_share(chart, style), top = lines_above * line;
     return fmt::format(
         R"(<c:layout><c:manualLayout><c:layoutTarget val="inner"/><c:xMode val="edge"/><c:yMode val="edge"/>)"
         R"(<c:x val="{x}"/><c:y val="{y}"/><c:w val="{width}"/><c:h val="{height}"/></c:manualLayout></c:layout>)",
-        "x"_a = decimal_text(style.is_right_to_left ? margin : labels), "y"_a = decimal_text(top),
-        "width"_a = decimal_text(1 - labels - margin),
+        "x"_a = decimal_text(style.is_right_to_left ? margin_share : labels), "y"_a = decimal_text(top),
+        "width"_a = decimal_text(1 - labels - margin_share),
         "height"_a = decimal_text(1 - top - lines_below(chart.is) * line));
 }
 
