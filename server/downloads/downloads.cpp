@@ -316,9 +316,9 @@ boost::system::error_code name_card_holders(const log::event_log& from, exportin
     if (!listed)
         return listed.error() == boost::system::errc::illegal_byte_sequence ? boost::system::error_code()
                                                                             : listed.error();
-    exporting::card_names names;
-    for (const exporting::roster_row& row : listed->rows) names[row.card] = row.name;
-    folded.name_cards(std::move(names));
+    exporting::card_holders holders;
+    for (const exporting::roster_row& row : listed->rows) holders[row.card] = {row.name, row.is_present};
+    folded.set_card_holders(std::move(holders));
     return {};
 }
 

@@ -6,6 +6,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
+import { htmlText } from '../documents/html_text.mjs';
+import { slidesText, wordText } from '../documents/office_text.mjs';
 import { unzipped } from '../plan/word_file.mjs';
 import { agendaOf, closedRounds, vote } from '../releases/client.mjs';
 import { connect, Facilitator } from '../support/client.mjs';
@@ -163,4 +165,17 @@ test('after erasure no name, key or ciphertext is in the folder or in new export
   assert.deepEqual([await list(workshop), await namesIn('attendance.xlsx')], [{ edition: 3, rows: [] }, []]);
   assert.match(await server.read('log.csv'), /,Card 1,/);
   assert.deepEqual(await proofs(), before);
+});
+
+test('the documents count those who were checked in and used no card, unless there is a head count', async (t) => {
+  const { workshop, desk } = await withCards(t),
+    texts = async () => [
+      wordText(await bytesOf(workshop, 'minutes.docx?lang=en')),
+      slidesText(await bytesOf(workshop, 'slides.pptx?lang=en')),
+      htmlText(await bytesOf(workshop, 'report.html?lang=en')),
+    ];
+  await save(workshop, 0, [{ ...rows[0], present: true }, ...rows.slice(1)]);
+  for (const text of await texts()) assert.match(text, /Also present, without using a card: 1\b/);
+  await desk.act('agenda', { what: { head_count: 5 } });
+  for (const text of await texts()) assert.doesNotMatch(text, /Also present/);
 });

@@ -87,8 +87,17 @@ named_voter chronicle::voter_of(entry_number ballot) const {
 }
 
 std::string_view chronicle::holder_of(std::uint32_t card) const {
-    const auto found = card_names_.find(card);
-    return found == card_names_.end() ? std::string_view() : found->second;
+    const auto found = card_holders_.find(card);
+    return found == card_holders_.end() ? std::string_view() : found->second.name;
+}
+
+std::uint64_t chronicle::checked_in_without_card() const {
+    std::uint64_t people = 0;
+    for (const auto& [number, holder] : card_holders_)
+        if (const voting_card* card = state_.cards().find(number);
+            holder.is_checked_in && card != nullptr && card->claimed_at == 0)
+            ++people;
+    return people;
 }
 
 void chronicle::remember_act(const entry& what, const act& done, const applied& did) {

@@ -31,8 +31,12 @@ struct step {
     std::uint32_t card = 0;  // that was reissued or revoked
 };
 
-// The names of the holders of voting cards, by card number. They are not in the log.
-using card_names = std::map<std::uint32_t, std::string>;
+// What the participant list says of a voting card. It is not in the log.
+struct listed_holder {
+    std::string name;
+    bool is_checked_in = false;
+};
+using card_holders = std::map<std::uint32_t, listed_holder>;
 
 // Who cast a ballot of a named vote. With voting cards, `name` is empty unless the card's holder is listed.
 struct named_voter {
@@ -71,7 +75,8 @@ public:
     named_voter voter_of(entry_number ballot) const;
 
     // Optional; may be called at any time.
-    void name_cards(card_names names) { card_names_ = std::move(names); }
+    void set_card_holders(card_holders holders) { card_holders_ = std::move(holders); }
+    std::uint64_t checked_in_without_card() const;         // ticked as present, and their card was never claimed
     std::string_view holder_of(std::uint32_t card) const;  // "" if it has no listed name
 
     // The hashes of all images that the agenda has referred to at some time.
@@ -101,7 +106,7 @@ private:
     std::map<entry_number, std::pair<std::string, round_number>> subjects_;
     std::map<std::pair<std::string, round_number>, refusals, std::less<>> refused_ballots_;
     std::map<entry_number, named_voter> names_;
-    card_names card_names_;
+    card_holders card_holders_;
     std::set<std::string> images_;
     bool ends_early_ = false;
     bool needs_newer_version_ = false;

@@ -225,6 +225,8 @@ minutes minutes_of(const chronicle& of, utc_seconds now) {
     told.entries = state.last();
     told.root = to_hex(state.root());
     told.strategy = strategy_record_of(state, std::max(now, of.until()));
+    if (told.strategy.attendance.basis == attendance_basis::cards)
+        told.strategy.checked_in_without_card = of.checked_in_without_card();
     if (!state.plan().groups.empty()) told.joined = joined_groups(state, told.strategy.attendance);
     told.steps = of.steps();
     told.history = of.history();

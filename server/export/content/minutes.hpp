@@ -104,10 +104,11 @@ struct strategy_record {
     workshop_attendance attendance;
     strategy_plan plan;
     branding look{};
-    bool has_cards = false;       // a helper's name is then "#7" for a card without a listed holder
-    std::string language{};       // the workshop's first
-    utc_seconds now = 0;          // decides what is overdue
-    bool omits_progress = false;  // some was recorded, and the plan is shown as adopted
+    bool has_cards = false;                     // a helper's name is then "#7" for a card without a listed holder
+    std::string language{};                     // the workshop's first
+    utc_seconds now = 0;                        // decides what is overdue
+    bool omits_progress = false;                // some was recorded, and the plan is shown as adopted
+    std::uint64_t checked_in_without_card = 0;  // in addition to `attendance`; 0 with a head count
 };
 
 strategy_record strategy_record_of(const workshop& of, utc_seconds now);

@@ -20,6 +20,11 @@ std::string attendance_sentences(const voice& in, const workshop_attendance& att
     return met + " " + std::string(in(has_hands ? words::summary_by_hands : words::summary_by_device));
 }
 
+std::string checked_in_text(const voice& in, const strategy_record& of) {
+    if (of.checked_in_without_card == 0) return {};
+    return in(words::pair, in(words::attendance_checked_in), in.number(of.checked_in_without_card));
+}
+
 std::string groups_basis_text(const voice& in, const workshop_attendance& attendance) {
     if (attendance.people == attendance.recorded) return {};
     const std::string basis(in(words::attendance_groups));

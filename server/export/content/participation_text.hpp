@@ -15,6 +15,9 @@ std::string attendance_figure(const voice& in, const workshop_attendance& attend
 // "45 people took part in the workshop on …", and how they were counted.
 std::string attendance_sentences(const voice& in, const workshop_attendance& attendance, utc_seconds day);
 
+// "Also present, without using a card: 2"; "" if there was nobody.
+std::string checked_in_text(const voice& in, const strategy_record& of);
+
 // Why the groups do not add up to the head count; "" if they do.
 std::string groups_basis_text(const voice& in, const workshop_attendance& attendance);
 

@@ -344,6 +344,7 @@ strategy strategy_of(const voice& in, const strategy_record& told, bool with_nam
         all.held +=
             (all.held.empty() ? "" : " · ") + in.date(told.held) + " " + isolated("(" + in.zone(told.held) + ")");
     all.people = in(words::pair, in(words::people_joined), content::attendance_figure(in, told.attendance));
+    if (const std::string others = content::checked_in_text(in, told); !others.empty()) all.people += " · " + others;
     if (told.is_sample) all.sample = in(words::sample);
     if (plan.is_tracked) all.parts.push_back(progress_part(in, plan, told.now));
     if (!plan.objectives.empty()) {

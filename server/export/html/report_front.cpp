@@ -35,7 +35,9 @@ std::string people(const voice& in, const minutes& told) {
             " · " + escaped(in(words::attendance_others)) + " " + in.number(attendance.people - attendance.recorded);
     const std::string basis = content::groups_basis_text(in, attendance);
     if (!groups.empty() && !basis.empty()) groups += " <small>" + escaped(basis) + "</small>";
-    return "<p class=\"people\">" + (groups.empty() ? all : in(words::pair, all, groups)) + "</p>";
+    const std::string others = content::checked_in_text(in, told.strategy);
+    return "<p class=\"people\">" + (groups.empty() ? all : in(words::pair, all, groups)) +
+        (others.empty() ? "" : " · " + escaped(others)) + "</p>";
 }
 
 std::string card_counts(const voice& in, const minutes& told) {
