@@ -6,6 +6,7 @@ import { test } from 'node:test';
 import { htmlText } from '../documents/html_text.mjs';
 import { slidesText, wordText } from '../documents/office_text.mjs';
 import { StrategyDay } from './strategy_day.mjs';
+import { unzipped } from './word_file.mjs';
 
 const options = ['a', 'b', 'c'].map((id) => ({ id, text: `Option ${id}` }));
 const QUESTIONS = {
@@ -35,6 +36,11 @@ async function documents(t, change, more) {
     report: htmlText(await day.file('report.html?annex=0')),
   };
 }
+
+const minutesAndSlides = async (day) =>
+  [wordText(await day.file('minutes.docx')), slidesText(await day.file('slides.pptx'))].map((text) =>
+    text.replace(/\p{Cf}/gu, ''),
+  );
 
 test('polls have the editor’s names, and nothing of a formal vote', async (t) => {
   for (const [name, text] of Object.entries(await documents(t))) {
@@ -81,7 +87,7 @@ test('a tie is nothing to decide, a ranking is in order, and open answers are a 
   assert.doesNotMatch(report, /mention/);
 });
 
-test('the minutes give both results of a poll that was asked twice', async (t) => {
+test('the minutes and the slides give both results of a poll that was asked twice', async (t) => {
   const options = ['Four', 'Ten'].map((text) => ({ id: text, text })),
     items = [{ id: 'v', kind: 'vote', title: 'Sample', method: 'plurality', decides: false, options }],
     day = await StrategyDay.open(t, { languages: ['en'], items }),
@@ -89,6 +95,36 @@ test('the minutes give both results of a poll that was asked twice', async (t) =
   await day.holds('v', choosing('Ten', 'Ten', 'Four'));
   await day.desk.act('round', { item: 'v' });
   await day.holds('v', choosing('Four', 'Four', 'Four'), 2);
-  const text = wordText(await day.file('minutes.docx')).replace(/\p{Cf}/gu, '');
-  assert.match(text, /Round 1 of 2: Ten \(2\b.*Four \(1\b.*\nRound 2 of 2: Four \(3\b/u);
+  for (const text of await minutesAndSlides(day))
+    assert.match(text, /Round 1 of 2: Ten \(2\b.*Four \(1\b.*\nRound 2 of 2: Four \(3\b/u);
+});
+
+test('the minutes and the slides say how many rated an option, and how many abstained', async (t) => {
+  const items = [{ id: 'v', kind: 'vote', title: 'Sample', decides: false, ...QUESTIONS.Rating[0] }],
+    day = await StrategyDay.open(t, { languages: ['en'], items });
+  await day.holds('v', [{ scores: { a: 4, b: 5 } }, { scores: { a: 4 } }, { scores: { a: 4 } }, { scores: {} }]);
+  for (const text of await minutesAndSlides(day)) {
+    assert.match(text, /Option b \(5 · All rated it high · Raters: 1\)/u);
+    assert.match(text, /Option a \(4 · All rated it high\)/u);
+    assert.match(text, /Abstentions \(blank\): 1/u);
+  }
+});
+
+test('a rating chart leaves out a number that would touch its neighbour', async (t) => {
+  const title = 'How useful was the training?',
+    items = [
+      { id: 'v', kind: 'vote', title, ...QUESTIONS.Rating[0], decides: false, options: [{ id: 'a', text: title }] },
+    ],
+    day = await StrategyDay.open(t, { languages: ['en'], items }, Array(30).fill(null));
+  await day.holds(
+    'v',
+    [1, 2, ...Array(day.hall.length - 2).fill(5)].map((a) => ({ scores: { a } })),
+  );
+  const file = await day.file('minutes.docx'),
+    series = String(unzipped(file).get('word/charts/chart1.xml')).split('<c:ser>').slice(2);
+  assert.deepEqual(
+    series.map((xml) => xml.includes('<c:dLbl><c:idx val="0"/><c:delete val="1"/>')),
+    [false, true, false, false, false],
+  );
+  assert.match(wordText(file).replace(/\p{Cf}/gu, ''), /\| Mean: 4\.77 · Most rated it high \|/u);
 });

@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <array>
+#include <iterator>
 #include <set>
 
 namespace sawt::exporting {
@@ -136,6 +137,23 @@ void add_runoffs(const voice& in, const minutes& told, std::vector<history_line>
     }
 }
 
+// A poll is often asked before and after a discussion, and then each result is a finding. The round in the chart is
+// last, as its caption. Nothing if there is no other round.
+std::vector<std::string> round_results(const voice& in, const minutes& told, const decision& of) {
+    const auto result = [&](const decision& one) {
+        return in(words::pair,
+            in(words::round, in.number(std::uint64_t{one.round}), in.number(std::uint64_t{one.rounds})),
+            foremost(in, one));
+    };
+    std::vector<std::string> lines;
+    for (const decision& other : told.decisions)
+        if (!decides(of.plan) && other.plan.id == of.plan.id && other.round != of.round && other.ballots > 0 &&
+            other.status == item_status::closed && !other.is_void() && other.has_result())
+            lines.push_back(result(other));
+    if (!lines.empty()) lines.push_back(result(of));
+    return lines;
+}
+
 }  // namespace
 
 std::vector<history_line> history_of(const voice& in, const minutes& told) {
@@ -152,6 +170,15 @@ std::vector<history_line> history_of(const voice& in, const minutes& told) {
         if (has_outcome && concluded.insert(&vote).second)
             line->outcome = outcome_sentences(in, vote, vote.decided, present_outcome);
     }
+    return lines;
+}
+
+std::vector<std::string> related_results(
+    const voice& in, const minutes& told, const std::vector<history_line>& history, const decision& of) {
+    std::vector<std::string> lines;
+    for (const history_line& line : history)
+        if (line.vote == &of && line.kind == "runoff" && !of.decided.runoffs.empty()) lines.push_back(line.text);
+    std::ranges::move(round_results(in, told, of), std::back_inserter(lines));
     return lines;
 }
 

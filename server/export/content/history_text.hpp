@@ -22,4 +22,8 @@ struct history_line {
 // In order. The lines point into `told`.
 std::vector<history_line> history_of(const voice& in, const minutes& told);
 
+// What belongs beside a vote's chart: the runoffs that settled its tie, or each round of a repeated poll.
+std::vector<std::string> related_results(
+    const voice& in, const minutes& told, const std::vector<history_line>& history, const decision& of);
+
 }  // namespace sawt::exporting

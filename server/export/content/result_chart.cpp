@@ -54,6 +54,7 @@ std::vector<std::string> label_notes(const voice& in, const decision& of, const 
         else if (kind == chart_kind::diverging || note.key == "runoff" || note.key == "elected_in" ||
             note.key == "out_in")
             notes.push_back(said(in, of, note));
+    if (std::string raters = raters_text(in, of, row.id); !raters.empty()) notes.push_back(std::move(raters));
     if (std::string tie = tie_text(in, row); !tie.empty()) notes.push_back(std::move(tie));
     return notes;
 }
@@ -140,7 +141,7 @@ std::string result_facts(const voice& in, const decision& of) {
             std::string(content::turnout_basis_text(in, of)) + ")"};
     if (std::string channels = content::channels_text(in, of.by_channel); !channels.empty())
         facts.push_back(std::move(channels));
-    if (const auto blank = number_in(at(of.result, {"turnout", "empty"})); blank && *blank > 0 && decides(of.plan))
+    if (const auto blank = number_in(at(of.result, {"turnout", "empty"})); blank && *blank > 0)
         facts.push_back(in(words::pair, in(words::abstentions), in.number(*blank)));
     if (of.plan.ballots == secrecy::secret) facts.emplace_back(secrecy_name(in, of.plan.ballots));
     if (shows_check_code(of.plan)) facts.push_back(in(words::pair, in(words::check_code), isolated(of.check)));

@@ -27,11 +27,19 @@ std::string amount_text(const voice& in, const item& vote, const rational& amoun
     return in.number(amount) + (money.empty() ? "" : "\u00a0" + isolated(money));
 }
 
+// As in "How useful was the day?", which is rated as a whole.
+bool option_repeats_question(const voice& in, const decision& of) {
+    return of.plan.options.size() == 1 && in.text(of.plan.options.front().text) == in.text(of.plan.title);
+}
+
 // "Kiln (12)", or with the direction of its ratings
 std::string with_value(const voice& in, const decision& of, const sheet_line& line) {
     std::string value = of.plan.options.empty() ? "" : cell_text(in, of, line.value);
     if (of.chart.layout.kind == chart_kind::diverging && !line.notes.empty())
         value += " · " + said(in, of, line.notes.front());
+    if (const std::string raters = raters_text(in, of, line.id); !raters.empty()) value += " · " + raters;
+    if (option_repeats_question(in, of) && !value.empty())
+        return in(words::pair, in.sheet(of.chart.layout.unit), value);
     return isolated(label_of(in, of, line.id)) + (value.empty() ? "" : " (" + value + ")");
 }
 
@@ -129,6 +137,12 @@ std::vector<std::string> column_texts(const voice& in, const decision& of, std::
     for (std::size_t i = 0; i < column.size(); ++i)
         texts.push_back(shares[i] ? in.percent(percents[i]) : cell_text(in, of, column[i]));
     return texts;
+}
+
+std::string raters_text(const voice& in, const decision& of, std::string_view option) {
+    const auto raters = number_in(at(of.result, {"stats", option, "n"}));
+    if (!raters || *raters == 0 || raters == number_in(at(of.result, {"turnout", "counted"}))) return {};
+    return in(words::pair, in.sheet("raters"), in.number(*raters));
 }
 
 std::string foremost(const voice& in, const decision& of) {

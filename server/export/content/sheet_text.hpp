@@ -40,6 +40,9 @@ std::string outcome_text(const voice& in, const decision& of);
 std::vector<std::string> column_texts(const voice& in, const decision& of, std::span<const sheet_cell> column);
 std::string cell_text(const voice& in, const decision& of, const sheet_cell& cell);
 
+// "Raters: 3", if some of those who voted left the option unrated; otherwise "".
+std::string raters_text(const voice& in, const decision& of, std::string_view option);
+
 // The options that are foremost in the result, as far as a line has room: ties are told whole or not at all.
 std::string foremost(const voice& in, const decision& of);
 

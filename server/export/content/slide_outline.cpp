@@ -1,5 +1,6 @@
 #include "server/export/content/slide_outline.hpp"
 
+#include "server/export/content/history_text.hpp"
 #include "server/export/content/notice_text.hpp"
 #include "server/export/content/strategy_parts.hpp"
 #include "server/export/content/vote_scope.hpp"
@@ -75,12 +76,13 @@ void add_text_slides(std::string_view title, const std::string& text, std::vecto
     if (!shown.empty()) to.emplace_back(presenter_slide{std::string(title), shown, std::nullopt});
 }
 
-void add_vote_slides(const voice& in, const decision& vote, bool is_strategy, std::vector<outline_slide>& to) {
+void add_vote_slides(const voice& in, const decision& vote, std::vector<std::string> related, bool is_strategy,
+    std::vector<outline_slide>& to) {
     if (asks_for_reasons(vote.plan))
         std::ranges::move(reasons_parts(in, vote, quoted_reasons_max), std::back_inserter(to));
     else
         to.emplace_back(vote_slide{&vote, is_strategy ? strategy_heading(vote) : std::nullopt, slide_headline(in, vote),
-            beside_result(in, vote), answer_cards(in, vote), cloud_words(in, vote)});
+            beside_result(in, vote), std::move(related), answer_cards(in, vote), cloud_words(in, vote)});
 }
 
 void add_plan_tables(const voice& in, const strategy_plan& plan, std::vector<outline_slide>& to) {
@@ -112,6 +114,7 @@ slide_outline slide_outline_of(const voice& in, const minutes& told) {
     // A strategy has its votes after the plan, as the Word file has them in an annex.
     const bool has_annex = is_strategy && !plan.objectives.empty();
     std::vector<outline_slide> annex;
+    const std::vector<history_line> history = history_of(in, told);
     const auto first_swot = std::ranges::find_if(told.items, [&](const item& one) {
         const decision* vote = told.of(one.id);
         return one.kind == item_kind::swot || (vote != nullptr && vote->role == item_role::swot);
@@ -122,7 +125,8 @@ slide_outline slide_outline_of(const voice& in, const minutes& told) {
             (annex.empty() ? slides : annex).emplace_back(presenter_slide_of(in, told, one));
         if (first_swot != told.items.end() && &one == &*first_swot) slides.emplace_back(swot_analysis_of(in, told));
         if (const decision* vote = told.of(one.id); vote != nullptr && has_slide(told, *vote))
-            add_vote_slides(in, *vote, is_strategy, has_annex ? annex : slides);
+            add_vote_slides(
+                in, *vote, related_results(in, told, history, *vote), is_strategy, has_annex ? annex : slides);
         if (last_vote == told.items.rend() || &one != &*last_vote) continue;
         add_plan_tables(in, plan, slides);
         std::ranges::move(std::exchange(annex, {}), std::back_inserter(slides));

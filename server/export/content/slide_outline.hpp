@@ -32,9 +32,10 @@ struct vote_slide {
     const decision* vote;
     std::optional<word> heading;  // what the vote is to the strategy; without one, its question is the title
     std::string headline;
-    std::vector<std::string> notes;  // beside the result
-    std::vector<std::string> cards;  // open answers, which take the place of a chart
-    std::vector<cloud_word> cloud;   // or single words, the most frequent first
+    std::vector<std::string> notes;    // beside the result
+    std::vector<std::string> related;  // its runoffs or other rounds, each on a line of its own
+    std::vector<std::string> cards;    // open answers, which take the place of a chart
+    std::vector<cloud_word> cloud;     // or single words, the most frequent first
 };
 
 // A `strategy_part` is a table.

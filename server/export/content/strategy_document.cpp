@@ -80,7 +80,8 @@ strategy_part groups_part(const voice& in, const minutes& told) {
             part.table.rows.push_back({{group_name(in, told.plan, cut.id), ""}, {in.number(cut.voters), ""}});
     if (part.table.rows.empty()) return part;
     const workshop_attendance& attendance = told.strategy.attendance;
-    part.notes = {merged_groups_text(in, told, told.joined), content::groups_basis_text(in, attendance)};
+    part.notes = {merged_groups_text(in, told, told.joined), content::groups_basis_text(in, attendance),
+        content::checked_in_text(in, told.strategy)};
     if (attendance.people > attendance.recorded)
         part.table.rows.push_back({{std::string(in(words::attendance_others)), ""},
             {in.number(attendance.people - attendance.recorded), ""}});
@@ -159,31 +160,11 @@ word chapter_of(const decision& of) {
     return words::document_polls;
 }
 
-// A poll is often asked before and after a discussion, and then each result is a finding. The round in the chart is
-// last, as its caption. Nothing if there is no other round.
-std::vector<std::string> round_results(const voice& in, const minutes& told, const decision& of) {
-    const auto result = [&](const decision& one) {
-        return in(words::pair,
-            in(words::round, in.number(std::uint64_t{one.round}), in.number(std::uint64_t{one.rounds})),
-            foremost(in, one));
-    };
-    std::vector<std::string> lines;
-    for (const decision& other : told.decisions)
-        if (!decides(of.plan) && other.plan.id == of.plan.id && other.round != of.round && other.ballots > 0 &&
-            other.status == item_status::closed && !other.is_void() && other.has_result())
-            lines.push_back(result(other));
-    if (!lines.empty()) lines.push_back(result(of));
-    return lines;
-}
-
 strategy_part vote_section(const voice& in, const minutes& told, const std::vector<history_line>& history,
     const decision& of, std::string title, std::string lead) {
     strategy_part part =
         result_part(in, told, of, std::move(title), {std::move(lead), content::conditions_text(in, of)});
-    for (const history_line& line : history)
-        if (line.vote == &of && line.kind == "runoff" && !of.decided.runoffs.empty())
-            part.paragraphs.push_back(line.text);
-    std::ranges::move(round_results(in, told, of), std::back_inserter(part.paragraphs));
+    std::ranges::move(related_results(in, told, history, of), std::back_inserter(part.paragraphs));
     return subsection(std::move(part));
 }
 
