@@ -117,10 +117,14 @@ async function collectBallots(workshop, key, id, mistakes) {
   if (mistakes.late === id) await workshop.addParticipants(1);
   await voteOnProtocol(workshop, item, half, early);
   await hideStrayIdea(workshop, item);
-  // A live result is where an open page is most likely to fall behind.
+  // A live result is where an open page is most likely to fall behind. A phone gets its updates only by asking for them.
   const { share } = mistakes,
-    is_live = item.results === 'live' || item.method === 'sheets';
-  await workshop.screens.look(`${id} voted`, { projector: is_live ? 1 : share, console: share / 2, phone: share / 2 });
+    is_live = item.results === 'live';
+  await workshop.screens.look(`${id} voted`, {
+    projector: is_live || is_group_work ? 1 : share,
+    console: share / 2,
+    phone: is_live ? 1 : share / 2,
+  });
 }
 
 /** Records the result as the room sees it. @param {Workshop} workshop */

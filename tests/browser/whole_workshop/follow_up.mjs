@@ -12,6 +12,7 @@ import { backToConsole, savesRow } from '../room/projects.mjs';
 import { reportSkip } from '../room/skipped_checks.mjs';
 import { bytes } from '../room/taken_home.mjs';
 import { completeStrategy, recordMeasurement } from './completing.mjs';
+import { documentWording } from './local_texts.mjs';
 import { correctRole, enterHeadCount } from './recorded_facts.mjs';
 import { keepsSettings } from './settings.mjs';
 import { checkStrategy } from './strategy_model.mjs';
@@ -160,7 +161,8 @@ async function verifyInBrowser(workshop, context, log, key) {
 /** @param {Workshop} workshop @param {object} page any tab */
 async function checkExports(workshop, page) {
   const { running, model, faults, screens, random, scenario, search } = workshop,
-    lang = scenario.local ?? random.pick('export language', scenario.languages);
+    lang = scenario.local ?? random.pick('export language', scenario.languages),
+    wording = documentWording(lang);
   const plain = (text) => text.replace(/[\u200e\u200f\u202a-\u202c\u2066-\u2069]/g, '');
   function expectIn(name, content, texts) {
     for (const text of texts) if (!plain(content).includes(text)) faults.add('completeness', `${name} lacks "${text}"`);
@@ -174,7 +176,7 @@ async function checkExports(workshop, page) {
   const report = join(running.folder, 'report.html');
   writeFileSync(report, await workshop.get(`report.html?lang=${lang}&annex=${random.pick('annex', [0, 1])}`));
   await page.open(`file://${report}`);
-  expectIn('the report', await textOfPage(), [...model.written, ...answers]);
+  expectIn('the report', await textOfPage(), [...model.written, ...answers, ...(wording ? [wording.report] : [])]);
   const slides = slidesOf(unzipped((await bytes(running, `slides.pptx?lang=${lang}`)).body)),
     // The SWOT slide and those with reasons have no check code, and a runoff is shown with the vote that it settled.
     votes = (await workshop.state()).items.filter(
@@ -192,7 +194,11 @@ async function checkExports(workshop, page) {
 
   const word = unzipped((await bytes(running, `plan.docx?lang=${lang}`)).body).get('word/document.xml');
   const paragraphs = paragraphsOf(String(word)).map(({ text, style }) => ({ text: plain(text), style }));
-  expectIn('the Word plan', paragraphs.map(({ text }) => text).join('\n'), [...answers, ...model.added_to_plan]);
+  expectIn('the Word plan', paragraphs.map(({ text }) => text).join('\n'), [
+    ...answers,
+    ...model.added_to_plan,
+    ...(wording ? [wording.document_summary] : []),
+  ]);
   await checkStrategy(workshop, lang, {
     word: paragraphs,
     slides: plain(slides.flatMap(({ texts }) => texts).join('\n')),

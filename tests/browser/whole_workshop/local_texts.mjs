@@ -1,6 +1,8 @@
 // Sample content in languages without a complete catalogue. Texts are made of real words, but are not translations: each has about the
 // length of the text that it replaces, and differs from all others.
 
+import { readFileSync } from 'node:fs';
+
 import { fraction } from '../../../web/desk/rehearsal/ballots.js';
 import { PSEUDO_LANGUAGE, pseudoText } from '../../../web/words/pseudo_language.js';
 
@@ -15,6 +17,14 @@ const VOCABULARY = {
 
 /** Hebrew has no catalogue. */
 export const LOCAL_LANGUAGES = Object.keys(VOCABULARY);
+
+const MACHINE_TRANSLATED = ['fa', 'hi', 'zh-Hans'];
+
+/** The documents' own wording in a machine-translated language; undefined for any other. @param {string} lang */
+export function documentWording(lang) {
+  if (!MACHINE_TRANSLATED.includes(lang)) return undefined;
+  return JSON.parse(readFileSync(new URL(`../../../web/words/${lang}.json`, import.meta.url), 'utf8')).report;
+}
 
 /** By language and original text. */
 const made = new Map();
