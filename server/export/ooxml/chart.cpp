@@ -132,35 +132,57 @@ double label_share(const result_chart& chart, const chart_style& style) {
         label_width_mm(chart.label_length, style) / static_cast<double>(style.width_mm), 0.12, label_share_max);
 }
 
-// Whether a segment's number would touch the one before it, so that 2 and 3 read as 23.
-bool is_crowded(const result_chart& chart, std::size_t series, std::size_t row, const chart_style& style) {
+enum class label_position : std::uint8_t { centre, low, high, hidden };
+
+// By series. Numbers that would touch, so that 2 and 3 read as 23, are staggered. A third one has no room.
+std::vector<label_position> segment_labels(const result_chart& chart, std::size_t row, const chart_style& style) {
     const double plot_mm = (1 - label_share(chart, style) - margin_share) * static_cast<double>(style.width_mm);
     const double digit = character_width * style.points * mm_per_point * chart.along.to / plot_mm;
-    double start = 0, taken = -chart.along.to;
-    bool crowded = false;
-    for (std::size_t i = 1; i <= series; ++i) {  // the first series is the invisible offset
-        const double value = chart.all_series[i].values[row].value_or(0), centre = start + value / 2;
-        const double half = digit * static_cast<double>(decimal_text(value).size()) / 2;
-        crowded = value > 0 && centre - half < taken + digit / 2;
-        if (value > 0 && !crowded) taken = centre + half;
+    std::vector positions(chart.all_series.size(), label_position::centre);
+    double start = 0, low_end = -chart.along.to, high_end = low_end;
+    std::size_t last_low = 0;
+    for (std::size_t i = 1; i < positions.size(); ++i) {  // the first series is the invisible offset
+        const double value = chart.all_series[i].values[row].value_or(0);
+        if (value <= 0) continue;
+        const double centre = start + value / 2;
+        const double half = digit * (static_cast<double>(decimal_text(value).size()) + 0.5) / 2;
         start += value;
+        if (centre - half >= low_end) {
+            if (centre - half < high_end) positions[i] = label_position::low;
+            low_end = centre + half;
+            last_low = i;
+        } else if (centre - half >= high_end) {
+            positions[last_low] = label_position::low;
+            positions[i] = label_position::high;
+            high_end = centre + half;
+        } else {
+            positions[i] = label_position::hidden;
+        }
     }
-    return crowded;
+    return positions;
 }
 
 std::string value_labels(
     const result_chart& chart, std::size_t series, const std::string& colour, const chart_style& style) {
     const bool is_stacked = chart.is == shape::stacked;
-    std::string hidden;
-    for (std::size_t row = 0; is_stacked && row < chart.categories.size(); ++row)
-        if (is_crowded(chart, series, row, style))
-            hidden += fmt::format(R"(<c:dLbl><c:idx val="{}"/><c:delete val="1"/></c:dLbl>)", row);
-    return fmt::format(
-        R"(<c:dLbls>{hidden}<c:numFmt formatCode="{format}" sourceLinked="0"/><c:spPr><a:noFill/></c:spPr><c:txPr><a:bodyPr/>)"
-        R"(<a:p><a:pPr><a:defRPr b="1">{ink}</a:defRPr></a:pPr></a:p></c:txPr>{place}</c:dLbls>)",
-        "hidden"_a = hidden, "format"_a = is_stacked ? "General;;" : "General",  // an empty segment has no label
+    const std::string look = fmt::format(
+        R"(<c:numFmt formatCode="{format}" sourceLinked="0"/><c:spPr><a:noFill/></c:spPr><c:txPr><a:bodyPr/>)"
+        R"(<a:p><a:pPr><a:defRPr b="1">{ink}</a:defRPr></a:pPr></a:p></c:txPr>{place})",
+        "format"_a = is_stacked ? "General;;" : "General",  // an empty segment has no label
         "ink"_a = colour_xml(is_stacked && is_dark(colour) ? "FFFFFF" : "17212B"),
         "place"_a = label_place(is_stacked ? "ctr" : "outEnd", true));
+    const double shift = 0.42 * style.points * mm_per_point / static_cast<double>(style.height_mm);
+    std::string own;
+    for (std::size_t row = 0; is_stacked && row < chart.categories.size(); ++row) {
+        const label_position position = segment_labels(chart, row, style)[series];
+        if (position == label_position::centre) continue;
+        const std::string moved =
+            fmt::format(R"(<c:layout><c:manualLayout><c:x val="0"/><c:y val="{}"/></c:manualLayout></c:layout>{})",
+                decimal_text(position == label_position::low ? shift : -shift), look);
+        own += fmt::format(R"(<c:dLbl><c:idx val="{}"/>{}</c:dLbl>)", row,
+            position == label_position::hidden ? R"(<c:delete val="1"/>)" : moved);
+    }
+    return "<c:dLbls>" + own + look + "</c:dLbls>";
 }
 
 std::string bar_series(const result_chart& chart, std::size_t index, const chart_style& style) {
