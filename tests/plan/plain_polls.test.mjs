@@ -88,15 +88,18 @@ test('a tie is nothing to decide, a ranking is in order, and open answers are a 
 });
 
 test('the minutes and the slides give both results of a poll that was asked twice', async (t) => {
-  const options = ['Four', 'Ten'].map((text) => ({ id: text, text })),
+  const options = ['Four', 'Ten', 'Two', 'Six'].map((text) => ({ id: text, text })),
     items = [{ id: 'v', kind: 'vote', title: 'Sample', method: 'plurality', decides: false, options }],
     day = await StrategyDay.open(t, { languages: ['en'], items }),
     choosing = (...choices) => choices.map((choice) => ({ choice }));
-  await day.holds('v', choosing('Ten', 'Ten', 'Four'));
+  await day.holds('v', choosing('Ten', 'Ten', 'Four', 'Two', 'Six'));
   await day.desk.act('round', { item: 'v' });
   await day.holds('v', choosing('Four', 'Four', 'Four'), 2);
   for (const text of await minutesAndSlides(day))
-    assert.match(text, /Round 1 of 2: Ten \(2\b.*Four \(1\b.*\nRound 2 of 2: Four \(3\b/u);
+    assert.match(
+      text,
+      /Round 1 of 2: Ten \(2\), Four \(1\), Two \(1\), Six \(1\) · Ballots: 5 of 5\nRound 2 of 2: Four \(3\b/u,
+    );
 });
 
 test('the minutes and the slides say how many rated an option, and how many abstained', async (t) => {
@@ -110,7 +113,7 @@ test('the minutes and the slides say how many rated an option, and how many abst
   }
 });
 
-test('a rating chart leaves out a number that would touch its neighbour', async (t) => {
+test('a rating chart staggers numbers that would touch', async (t) => {
   const title = 'How useful was the training?',
     items = [
       { id: 'v', kind: 'vote', title, ...QUESTIONS.Rating[0], decides: false, options: [{ id: 'a', text: title }] },
@@ -123,8 +126,8 @@ test('a rating chart leaves out a number that would touch its neighbour', async 
   const file = await day.file('minutes.docx'),
     series = String(unzipped(file).get('word/charts/chart1.xml')).split('<c:ser>').slice(2);
   assert.deepEqual(
-    series.map((xml) => xml.includes('<c:dLbl><c:idx val="0"/><c:delete val="1"/>')),
-    [false, true, false, false, false],
+    series.map((xml) => Math.sign(/<c:manualLayout><c:x val="0"\/><c:y val="([^"]+)"/.exec(xml)?.[1] ?? 0)),
+    [1, -1, 0, 0, 0],
   );
   assert.match(wordText(file).replace(/\p{Cf}/gu, ''), /\| Mean: 4\.77 · Most rated it high \|/u);
 });

@@ -1,6 +1,7 @@
 #include "server/export/content/history_text.hpp"
 
 #include "server/export/html.hpp"
+#include "server/export/content/participation_text.hpp"
 #include "server/export/content/sheet_text.hpp"
 #include "server/export/content/strategy_parts.hpp"
 #include "server/export/words.hpp"
@@ -108,7 +109,8 @@ std::string runoff_votes(const voice& in, const decision& runoff) {
         if (const auto votes = number_in(at(runoff.result, {"scores", id})); votes && counts_votes)
             names.back().append(" (").append(in(words::vote_count, *votes)).append(")");
     }
-    return joined(names, in(words::and_));
+    const std::string blank = counts_votes ? content::abstentions_text(in, runoff) : "";
+    return joined(names, in(words::and_)) + (blank.empty() ? "" : " · " + blank);
 }
 
 std::string runoff_effect(const voice& in, const decision& runoff, const decision& tied) {
@@ -141,9 +143,12 @@ void add_runoffs(const voice& in, const minutes& told, std::vector<history_line>
 // last, as its caption. Nothing if there is no other round.
 std::vector<std::string> round_results(const voice& in, const minutes& told, const decision& of) {
     const auto result = [&](const decision& one) {
+        std::vector<std::string> facts{foremost(in, one, std::max<std::size_t>(3, one.plan.options.size())),
+            in(words::pair, in(words::ballots), content::ballots_text(in, one)), content::abstentions_text(in, one)};
+        std::erase(facts, "");
         return in(words::pair,
             in(words::round, in.number(std::uint64_t{one.round}), in.number(std::uint64_t{one.rounds})),
-            foremost(in, one));
+            joined(facts, " · "));
     };
     std::vector<std::string> lines;
     for (const decision& other : told.decisions)

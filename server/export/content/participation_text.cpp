@@ -35,6 +35,11 @@ std::string ballots_text(const voice& in, const decision& of) {
     return of.voters == 0 ? in.number(of.ballots) : in(words::n_of_m, in.number(of.ballots), in.number(of.voters));
 }
 
+std::string abstentions_text(const voice& in, const decision& of) {
+    const rational blank = number_in(at(of.result, {"turnout", "empty"})).value_or(0);
+    return blank == 0 ? "" : in(words::pair, in(words::abstentions), in.number(blank));
+}
+
 std::string turnout_text(const voice& in, const decision& of) {
     if (of.voters == 0) return ballots_text(in, of);
     return ballots_text(in, of) + " (" + in.percent(turnout_percent(of.plan, of.ballots, of.voters)) + ")";

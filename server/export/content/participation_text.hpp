@@ -24,6 +24,9 @@ std::string groups_basis_text(const voice& in, const workshop_attendance& attend
 // "38 of 40"
 std::string ballots_text(const voice& in, const decision& of);
 
+// "Abstentions (blank): 2"; "" if there were none.
+std::string abstentions_text(const voice& in, const decision& of);
+
 // "115 of 120 (96%)"
 std::string turnout_text(const voice& in, const decision& of);
 

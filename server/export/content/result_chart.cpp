@@ -141,8 +141,7 @@ std::string result_facts(const voice& in, const decision& of) {
             std::string(content::turnout_basis_text(in, of)) + ")"};
     if (std::string channels = content::channels_text(in, of.by_channel); !channels.empty())
         facts.push_back(std::move(channels));
-    if (const auto blank = number_in(at(of.result, {"turnout", "empty"})); blank && *blank > 0)
-        facts.push_back(in(words::pair, in(words::abstentions), in.number(*blank)));
+    if (std::string blank = content::abstentions_text(in, of); !blank.empty()) facts.push_back(std::move(blank));
     if (of.plan.ballots == secrecy::secret) facts.emplace_back(secrecy_name(in, of.plan.ballots));
     if (shows_check_code(of.plan)) facts.push_back(in(words::pair, in(words::check_code), isolated(of.check)));
     return joined(facts, " · ");

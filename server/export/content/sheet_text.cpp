@@ -145,8 +145,7 @@ std::string raters_text(const voice& in, const decision& of, std::string_view op
     return in(words::pair, in.sheet("raters"), in.number(*raters));
 }
 
-std::string foremost(const voice& in, const decision& of) {
-    constexpr std::size_t named_max = 3;
+std::string foremost(const voice& in, const decision& of, std::size_t named_max) {
     if (is_by_tables(of.plan)) return in(words::projects_proposed, rational(at(of.result, {"sheets"}).size()));
     if (asks_for_number(of.plan)) return verdict_text(in, of);
     if (asks_for_reasons(of.plan)) return reasons_summary(in, of);

@@ -44,7 +44,7 @@ std::string cell_text(const voice& in, const decision& of, const sheet_cell& cel
 std::string raters_text(const voice& in, const decision& of, std::string_view option);
 
 // The options that are foremost in the result, as far as a line has room: ties are told whole or not at all.
-std::string foremost(const voice& in, const decision& of);
+std::string foremost(const voice& in, const decision& of, std::size_t named_max = 3);
 
 // "34: 30 too late, 4 against the rules"
 std::string refused_text(const voice& in, const decision& of);

@@ -131,7 +131,7 @@ public:
         std::vector lead{slide.headline};
         std::istringstream lines(sentences);
         for (std::string line; std::getline(lines, line);) lead.push_back(line);
-        for (const std::string& line : slide.related) lead.push_back(shortened(line, note_length_max));
+        for (const std::string& line : slide.related) lead.push_back(shortened(line, 2 * note_length_max));
         if (!slide.cards.empty()) return add_cards(texts(title, lead, ""), slide.cards, facts);
         if (!cloud.empty()) return add(texts(title, lead, facts) + cloud_shape(slide.cloud, cloud), content_links());
         const result_chart& first = charts.front();
