@@ -135,7 +135,8 @@ struct plan_loose_end {
         contradiction,  // another vote adopted what the priorities did not
         no_ballots,     // a vote that was held, and nobody voted
         no_objective,   // a project of a table whose theme was not adopted
-        vacant          // an option that is next in line for the place of an annulled one
+        vacant,         // an option that is next in line for the place of an annulled one
+        vision_tied     // a vote on the vision
     };
     kind is = kind::tied;
     local_text text;

@@ -83,13 +83,16 @@ test('a request names its projects, a percentage has its sign, and the slides ha
   );
 });
 
-test('a vision that won a tie-break is not credited with the tied count', async (t) => {
+test('a tied vision is an open issue, and after a tie-break it is not credited with the tied count', async (t) => {
   const day = await sizedDay(t, 2),
     options = ['Known for quality', 'Twice the exports'].map((text, at) => ({ id: `s${at}`, text }));
   await day.add({ id: 'vision', kind: 'vote', title: 'Sample', method: 'approval', role: 'vision', options });
   await day.holds('vision', [{ approve: ['s0'] }, { approve: ['s1'] }]);
+  const isTie = (line) => line.startsWith('The vote on the vision, “Sample”, ended in a tie');
+  assert.ok((await linesOf(day)).some(isTie));
   await day.desk.act('tiebreak', { item: 'vision', options: ['s1'] });
   const lines = await linesOf(day);
+  assert.ok(!lines.some(isTie));
   assert.equal(lines[lines.indexOf('Twice the exports') + 1], 'Vision, chosen by participants in a vote');
 });
 

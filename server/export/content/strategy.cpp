@@ -106,6 +106,7 @@ std::string loose_end(const voice& in, const plan_loose_end& end) {
     const std::string name = isolated(in.text(end.text));
     switch (end.is) {
         case kind::tied: return in(words::plan_open_tied, name);
+        case kind::vision_tied: return in(words::plan_open_vision_tied, name);
         case kind::vacant: return in(words::plan_open_vacant, name);
         case kind::not_adopted: return in(words::plan_open_not_adopted, name);
         case kind::no_project: return in(words::plan_open_no_project, name);

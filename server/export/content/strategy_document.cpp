@@ -227,7 +227,7 @@ strategy_plan plan_for_minutes(strategy_plan plan) {
     if (plan.objectives.empty()) return plan;
     strategy_plan reduced;
     for (plan_loose_end& end : plan.open)
-        if (end.is == kind::tied || end.is == kind::vacant || end.is == kind::no_ballots)
+        if (end.is == kind::tied || end.is == kind::vision_tied || end.is == kind::vacant || end.is == kind::no_ballots)
             reduced.open.push_back(std::move(end));
     return reduced;
 }

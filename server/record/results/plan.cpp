@@ -170,6 +170,8 @@ private:
         for (const auto& it : of_.items()) {
             const bool is_vision = it->plan.role == item_role::vision && !it->plan.runoff_of;
             const auto vote = is_vision ? held(of_, *it, admits_) : std::nullopt;
+            if (vote && vote->decided.is == verdict::kind::tied)
+                leave(plan_loose_end::kind::vision_tied, it->plan.title);
             if (!vote || vote->decided.options.size() != 1) continue;
             // The count of a tied vote is not what chose the vision.
             const bool was_tied = !vote->decided.runoffs.empty() || vote->decided.tie_break;

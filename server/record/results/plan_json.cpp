@@ -15,8 +15,8 @@ namespace {
 using nlohmann::json;
 
 std::string_view name_of(plan_loose_end::kind is) {
-    constexpr std::array<std::string_view, 12> names = {"tied", "not-adopted", "no-project", "no-lead", "no-date",
-        "no-cost", "not-chosen", "unanswered", "contradiction", "no-ballots", "no-objective", "vacant"};
+    constexpr std::array<std::string_view, 13> names = {"tied", "not-adopted", "no-project", "no-lead", "no-date",
+        "no-cost", "not-chosen", "unanswered", "contradiction", "no-ballots", "no-objective", "vacant", "vision-tied"};
     return names[static_cast<std::size_t>(is)];
 }
 
