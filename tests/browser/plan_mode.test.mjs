@@ -77,6 +77,25 @@ inEachEngine('the Plan mode', (place) => {
     await fill(desk, '/target', '35 %');
     await hasStatus(desk, 'saved');
     assert.ok((await wordOf(day)).some(({ text }) => text === '35%'));
+    await fill(desk, '/unit', 'members');
+    await raw.getByText('The documents show this number without %.').waitFor();
+  });
+
+  test('an indicator takes readings in a workshop without projects', async (t) => {
+    const options = ['a', 'b'].map((id) => ({ id, text: `Sample ${id}` })),
+      items = [{ id: 'v', kind: 'vote', title: 'Sample', method: 'plurality', role: 'priorities', options }],
+      day = await StrategyDay.open(t, { items }),
+      row = 'strategy:indicator/1';
+    await day.holds('v', [{ choice: 'a' }]);
+    await day.desk.act('plan', { base: 0, set: { [`${row}/name`]: 'Sample indicator', [`${row}/target`]: '9' } });
+    const desk = await editor(t, day),
+      { raw } = desk.page;
+    await raw.click('[data-act="plan-progress"]');
+    await raw.click('[data-act="add-reading"]');
+    await raw.fill('[data-field="reading"]', '4');
+    await raw.fill('[data-field="reading-month"]', '2026-01');
+    await raw.click('[data-act="reading-save"]');
+    await until('the reading is saved', async () => (await savedAt(day, `${row}/reading/2026-01`)) === '4');
   });
 
   test('the languages of the documents and of the writing are kept', async (t) => {

@@ -9,6 +9,7 @@ import { keysUnder } from './outline.js';
 import { readTyped, understood } from './typed_value.js';
 
 const ROWS = { sentence: 2, text: 5 };
+const PERCENT = /[%٪]/u;
 const EXAMPLES = { month: '2027-03', date: '2029' };
 
 /** @param {{at: string, label: string, type?: import('./typed_value.js').FieldType, hint?: string, placeholder?: string, unit_at?: string}} props `at` is the field's key, and `unit_at` that of its unit */
@@ -27,9 +28,11 @@ export function PlanField({ at, label, type = 'line', hint, placeholder, unit_at
     setLast({ typed, value: 'value' in reading ? reading.value : undefined });
     store.type(at, typed, reading);
     // The figure is saved without its sign.
-    if (unit_at && !values[unit_at] && /[%٪]/u.test(typed)) store.type(unit_at, '%', { value: '%' });
+    if (unit_at && !values[unit_at] && PERCENT.test(typed)) store.type(unit_at, '%', { value: '%' });
   }
-  const limit = type === 'text' && t('strategy_text_hint', { most: outline.limits.text });
+  const limit = type === 'text' && t('strategy_text_hint', { most: outline.limits.text }),
+    shown = draft?.typed ?? (last.value === saved ? last.typed : saved),
+    loses_percent = unit_at !== undefined && PERCENT.test(shown) && !PERCENT.test(values[unit_at] ?? '');
   return (
     <div class="stack gap-1" data-plan-field={at}>
       <TextField
@@ -39,8 +42,8 @@ export function PlanField({ at, label, type = 'line', hint, placeholder, unit_at
         dir={is_worded ? 'auto' : 'ltr'}
         placeholder={placeholder ?? EXAMPLES[/** @type {'date'} */ (type)]}
         hint={[hint, limit, understood(i18n, type, draft ? (draft.value ?? '') : saved)].filter(Boolean).join(' ')}
-        error={draft?.problem}
-        value={draft?.typed ?? (last.value === saved ? last.typed : saved)}
+        error={draft?.problem ?? (loses_percent ? t('strategy_percent_missing') : undefined)}
+        value={shown}
         onBlur={() => store.is_saving() && store.flush()}
       />
       {other !== undefined && (

@@ -12,6 +12,7 @@ import { Dialog, showDialog } from '../components/dialog.jsx';
 import { DocumentLanguage, defaultLanguage, useDocumentLanguage } from '../components/document_language.jsx';
 import { SelectField } from '../components/fields.jsx';
 import { Note } from '../components/text.jsx';
+import { openProjectsPage } from '../projects/track_buttons.js';
 import { lacks, planRows, printedRows } from '../translations/printed.js';
 import { openTranslations } from '../translations/table.jsx';
 import { usePlan } from './context.js';
@@ -132,6 +133,13 @@ export function SendPanel({ onOpen }) {
         tone="act"
         off={is_busy}
         run={() => whenSaved(({ save }) => save('plan', state, undefined, { lang }))}
+      />
+      <Button
+        act="plan-progress"
+        label={t('track_plan')}
+        icon="clock"
+        tone="quiet"
+        run={() => store.flush().then(openProjectsPage)}
       />
       <FundingSummary of={outline} />
       <Gaps onOpen={onOpen} />

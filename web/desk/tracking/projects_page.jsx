@@ -146,7 +146,7 @@ export function ProjectsPage({ api, only, workspaces, place, onChooseWorkshop, a
           run={() => setCount(count + 4 * PAGE_ROWS)}
         />
       )}
-      {workshops.length === 1 && every_row.length > 0 && (
+      {workshops.length === 1 && (every_row.length > 0 || only) && (
         <Targets key={workshops[0].code} api={api} workshop={workshops[0]} access={accessTo?.(workshops[0].code)} />
       )}
     </section>

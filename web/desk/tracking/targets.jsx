@@ -121,7 +121,7 @@ export function Targets({ api, workshop, access }) {
   const load = useCallback(() => api.strategy.read(code).then(setOutline, () => {}), [api, code]);
   useEffect(() => void load(), [load]);
   useRefresh(load);
-  if (!outline) return null;
+  if (!outline || (workshop.projects.length === 0 && outline.objectives.length === 0)) return null;
   const values = valuesOf(outline.fields),
     targets = [{ target: STRATEGY, number: '', sign: undefined }, ...partsOf(outline)].flatMap((owner) =>
       indicatorIds(values, owner).flatMap((id) => {
