@@ -77,6 +77,9 @@ inEachEngine('the Plan mode', (place) => {
     await fill(desk, '/target', '35 %');
     await hasStatus(desk, 'saved');
     assert.ok((await wordOf(day)).some(({ text }) => text === '35%'));
+    await field(desk, '/unit').selectText();
+    await raw.keyboard.type('of members');
+    assert.equal(await field(desk, '/unit').inputValue(), '% of members');
     await fill(desk, '/unit', 'members');
     await raw.getByText('The documents show this number without %.').waitFor();
   });
@@ -87,7 +90,10 @@ inEachEngine('the Plan mode', (place) => {
       day = await StrategyDay.open(t, { items }),
       row = 'strategy:indicator/1';
     await day.holds('v', [{ choice: 'a' }]);
-    await day.desk.act('plan', { base: 0, set: { [`${row}/name`]: 'Sample indicator', [`${row}/target`]: '9' } });
+    await day.desk.act('plan', {
+      base: 0,
+      set: { [`${row}/name`]: 'Sample indicator', [`${row}/baseline`]: '1', [`${row}/target`]: '9' },
+    });
     const desk = await editor(t, day),
       { raw } = desk.page;
     await raw.click('[data-act="plan-progress"]');
@@ -96,6 +102,7 @@ inEachEngine('the Plan mode', (place) => {
     await raw.fill('[data-field="reading-month"]', '2026-01');
     await raw.click('[data-act="reading-save"]');
     await until('the reading is saved', async () => (await savedAt(day, `${row}/reading/2026-01`)) === '4');
+    await raw.getByText(/38%/u).waitFor();
   });
 
   test('the languages of the documents and of the writing are kept', async (t) => {

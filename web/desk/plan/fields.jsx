@@ -22,8 +22,11 @@ export function PlanField({ at, label, type = 'line', hint, placeholder, unit_at
     saved = outline.fields[at]?.value ?? '',
     other = store.conflictAt(at),
     is_worded = type === 'line' || type in ROWS;
-  /** @param {string} typed */
-  function onChange(typed) {
+  /** @param {string} text */
+  function onChange(text) {
+    // Tabbing into a unit selects its percent sign, and what is typed then says of what.
+    const replaces_percent = at.endsWith('/unit') && values[at] === '%' && /^\p{L}/u.test(text) && !PERCENT.test(text),
+      typed = replaces_percent ? `% ${text}` : text;
     const reading = readTyped(i18n, type, typed, outline);
     setLast({ typed, value: 'value' in reading ? reading.value : undefined });
     store.type(at, typed, reading);

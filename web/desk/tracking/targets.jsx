@@ -3,7 +3,7 @@
 import { useCallback, useEffect, useState } from 'preact/hooks';
 import { offeredLanguages, wordingNote } from '../../records/wording_note.js';
 import { dateText } from '../../shared/answers.js';
-import { inDigits, toNumber } from '../../shared/numbers.js';
+import { inDigits, shares, toNumber } from '../../shared/numbers.js';
 import { Button } from '../components/button.jsx';
 import { useI18n } from '../components/context.js';
 import { DocumentLanguage, defaultLanguage, useDocumentLanguage } from '../components/document_language.jsx';
@@ -94,7 +94,7 @@ function Target({ row, name, outline, save }) {
           share !== undefined &&
             (toNumber(share) < 0
               ? t('strategy_setback')
-              : t('strategy_progress', { share: i18n.percent(String(Math.trunc(100 * toNumber(share) + 1e-9))) })),
+              : t('strategy_progress', { share: i18n.percent(shares([share], 1, '1/2')[0]) })),
         )}
       </p>
       {share !== undefined && <Meter value={Math.max(0, toNumber(share))} max={1} />}
