@@ -11,8 +11,8 @@ const RELEASES = join(top, 'tests/releases/data');
 /** Of a release's data folder, the workshop with the features that it added. */
 function releaseMeeting(file) {
   const version = file.replace('.json', ''),
-    { meeting, tied_day, features, workshop } = JSON.parse(readFileSync(join(RELEASES, file))),
-    { code } = meeting ?? tied_day ?? features?.day ?? workshop;
+    { strategy, meeting, tied_day, features, workshop } = JSON.parse(readFileSync(join(RELEASES, file))),
+    { code } = strategy?.day ?? meeting ?? tied_day ?? features?.day ?? workshop;
   return { name: `release_${version}`, archive: join(RELEASES, `${version}.tar.gz`), code };
 }
 
