@@ -12,7 +12,7 @@ export function writeIfChanged(path, content) {
 
 const symbol = (file, form) => `sawt_pack_${(file.sameAs ?? file.name).replace(/[^A-Za-z0-9]/g, '_')}_${form}`;
 
-const PLAIN_BYTES_MAX = 200_000;
+const PLAIN_BYTES_MAX = 50_000;
 
 /**
  * The forms of a file that go into the program. A large or rarely used file is stored only as gzip; server/assets/find_page.cpp decompresses it.
