@@ -2,7 +2,7 @@
 // serves one session, so each context is a process of its own: it has its own storage, and its windows share that.
 
 import { spawn } from 'node:child_process';
-import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -10,6 +10,8 @@ import { join } from 'node:path';
 import { lanName } from '../../support/packages.mjs';
 import { until } from '../../support/until.mjs';
 
+// WebKitGTK takes its language from the locale's name, so the one locale that every system has is given an Arabic name.
+const LOCALE = 'ar_EG.UTF-8';
 const elementKey = 'element-6066-11e4-a52e-4f735466cecf'; // as the W3C protocol spells it
 const keyCodes = {
   Enter: '\uE007',
@@ -218,7 +220,7 @@ class Browser {
     const inside = `mount --bind "${this.folder}/hosts" /etc/hosts && exec WebKitWebDriver --host=127.0.0.1 --port=${port}`;
     const driver = startGroup('unshare', [...unshare, 'sh', '-c', inside], {
       stdio: 'ignore',
-      env: { ...process.env, DISPLAY: this.display },
+      env: { ...process.env, DISPLAY: this.display, LOCPATH: this.folder, LC_ALL: LOCALE },
     });
     const base = `http://127.0.0.1:${port}`;
     await until('WebKitWebDriver answers', async () => (await fetch(`${base}/status`)).ok);
@@ -241,6 +243,7 @@ class Browser {
 
 export async function launch({ scripts = true } = {}) {
   const folder = mkdtempSync(join(tmpdir(), 'sawt-webkit-'));
+  symlinkSync('/usr/lib/locale/C.utf8', join(folder, LOCALE));
   writeFileSync(join(folder, 'hosts'), `127.0.0.1 localhost ${lanName}\n::1 localhost\n`);
   // Xvfb itself picks a free display and writes its number to descriptor 3.
   const screen = startGroup('Xvfb', ['-displayfd', '3', '-screen', '0', '1920x1200x24', '-nolisten', 'tcp'], {

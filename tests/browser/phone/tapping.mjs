@@ -37,7 +37,7 @@ async function spotOf({ label, after, beside, action }) {
 /** @param {import('../room/phone.mjs').Phone} phone @param {object} step see FORMS @param {'ar'|'en'} lang */
 export async function tap(phone, step, lang) {
   if (step.type) return phone.page.type(step.into, step.type);
-  if (step.select) return phone.page.raw.selectOption(step.into, step.select);
+  if (step.select) return phone.picks(step.into, step.select);
   const inLanguage = (value) => value[lang] ?? value,
     wanted = Object.fromEntries(
       Object.entries(step[lang] ? { label: step } : step).map(([key, value]) => [key, inLanguage(value)]),

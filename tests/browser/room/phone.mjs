@@ -111,7 +111,7 @@ export class Phone extends Person {
   async #placesReason(at, side, option) {
     const entry = `.reason-entry:nth-child(${at + 1})`;
     if (at > 0) await this.click('[data-action="add-reason"]');
-    await this.page.raw.selectOption(`${entry} [data-field="option"]`, option);
+    await this.picks(`${entry} [data-field="option"]`, option);
     await this.click(`${entry} [data-side="${side}"]`);
   }
 
