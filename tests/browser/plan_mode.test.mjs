@@ -98,7 +98,8 @@ inEachEngine('the Plan mode', (place) => {
       { raw } = desk.page;
     await raw.click('[data-act="plan-progress"]');
     await raw.click('[data-act="add-reading"]');
-    await raw.fill('[data-field="reading"]', '4');
+    await raw.fill('[data-field="reading"]', '4%');
+    await raw.getByText('The documents show this number without %.').waitFor();
     await raw.fill('[data-field="reading-month"]', '2026-01');
     await raw.click('[data-act="reading-save"]');
     await until('the reading is saved', async () => (await savedAt(day, `${row}/reading/2026-01`)) === '4');

@@ -6,10 +6,9 @@ import { useDesk } from '../components/context.js';
 import { Checkbox, TextField } from '../components/fields.jsx';
 import { newRowId, usePlan } from './context.js';
 import { keysUnder } from './outline.js';
-import { readTyped, understood } from './typed_value.js';
+import { PERCENT, losesPercent, readTyped, understood } from './typed_value.js';
 
 const ROWS = { sentence: 2, text: 5 };
-const PERCENT = /[%٪]/u;
 const EXAMPLES = { month: '2027-03', date: '2029' };
 
 /** @param {{at: string, label: string, type?: import('./typed_value.js').FieldType, hint?: string, placeholder?: string, unit_at?: string}} props `at` is the field's key, and `unit_at` that of its unit */
@@ -35,7 +34,7 @@ export function PlanField({ at, label, type = 'line', hint, placeholder, unit_at
   }
   const limit = type === 'text' && t('strategy_text_hint', { most: outline.limits.text }),
     shown = draft?.typed ?? (last.value === saved ? last.typed : saved),
-    loses_percent = unit_at !== undefined && PERCENT.test(shown) && !PERCENT.test(values[unit_at] ?? '');
+    loses_percent = unit_at !== undefined && losesPercent(shown, values[unit_at]);
   return (
     <div class="stack gap-1" data-plan-field={at}>
       <TextField

@@ -7,6 +7,8 @@ import { westernDigits } from '../../shared/numbers.js';
 /** @typedef {'line' | 'sentence' | 'text' | 'month' | 'date' | 'number' | 'amount'} FieldType a `date` is a month or a year */
 /** @typedef {{value: string} | {problem: string}} Reading */
 
+export const PERCENT = /[%٪]/u;
+
 /** @param {string} text */
 const lengthOf = (text) => [...text].length;
 
@@ -39,7 +41,7 @@ function readDate(i18n, typed, may_be_year) {
 function readFigure(i18n, typed, is_amount, money) {
   const [value = '', other] = is_amount
     ? readNumber(i18n, typed, money)
-    : readNumber(i18n, typed.replace(/[%٪]/u, ''), '');
+    : readNumber(i18n, typed.replace(PERCENT, ''), '');
   if (other !== undefined) return { problem: i18n.t('amount_which', { a: value, b: other }) };
   if (/^-?\d{1,12}(?:\.\d\d?)?$/u.test(value) && !(is_amount && value.startsWith('-'))) return { value };
   return { problem: is_amount && money ? i18n.t('amount_currency', { money }) : i18n.t('strategy_wrong_number') };
@@ -57,6 +59,9 @@ export function readTyped(i18n, type, typed, { limits, money }) {
   const has_long_line = lines.some((line) => lengthOf(line) > limits.paragraph);
   return has_long_line ? { problem: i18n.t('strategy_long_paragraph', { most: limits.paragraph }) } : { value };
 }
+
+/** A figure is saved without its sign, so only the unit can carry it. @param {string} typed @param {string} [unit] */
+export const losesPercent = (typed, unit = '') => PERCENT.test(typed) && !PERCENT.test(unit);
 
 /** What a field says that it has understood; '' for texts. @param {I18n} i18n @param {FieldType} type @param {string} value */
 export function understood(i18n, type, value) {

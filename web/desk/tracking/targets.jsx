@@ -12,7 +12,7 @@ import { joinFacts } from '../components/format.js';
 import { useRefresh } from '../components/hooks.js';
 import { ErrorText, Meter } from '../components/text.jsx';
 import { FIRST_INDICATOR, STRATEGY, indicatorIds, keysUnder, partsOf, textIn, valuesOf } from '../plan/outline.js';
-import { readTyped } from '../plan/typed_value.js';
+import { losesPercent, readTyped } from '../plan/typed_value.js';
 import { whileRestored } from './updates.js';
 
 /** @typedef {import('../plan/outline.js').Outline} Outline */
@@ -47,6 +47,9 @@ function ReadingForm({ row, outline, save, onClose }) {
           dir="ltr"
           label={t('strategy_reading')}
           hint={t('strategy_reading_hint')}
+          error={
+            losesPercent(typed.value, outline.fields[`${row}/unit`]?.value) ? t('strategy_percent_missing') : undefined
+          }
           value={typed.value}
           onChange={(value) => setTyped({ ...typed, value })}
         />
