@@ -137,7 +137,9 @@ async function lookAtResult(workshop, id, { share }) {
   model.shown.set(id, { check });
   if (item.form.result !== 'sums') return;
   await stage.shows({ view: 'closed' });
-  model.shown.set(id, { check: await stage.fact('check'), counts: await stage.counts() });
+  // A plain poll has no check code on screen.
+  const has_check = await stage.page.eval(() => !document.querySelector('[data-fact="check"]').hidden);
+  model.shown.set(id, { check: has_check ? await stage.fact('check') : undefined, counts: await stage.counts() });
 }
 
 /** @param {Workshop} workshop */
@@ -183,6 +185,7 @@ async function leadWithSpace(workshop, key, mistakes) {
       await desk.page.press('Escape');
     }
   }
+  if (now.dialog === 'sort') await mergeSuggestions(workshop); // the last item collected ideas
   if (model.ballots.has(now.item) && !model.shown.has(now.item) && model.projects.length === 0)
     await lookAtResult(workshop, now.item, mistakes);
   await screens.look('the end', { projector: model.projects.length > 0 ? 1 : 0.2, console: 0.2, phone: 0.2 });
