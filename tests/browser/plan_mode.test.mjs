@@ -80,7 +80,10 @@ inEachEngine('the Plan mode', (place) => {
     await field(desk, '/unit').selectText();
     await raw.keyboard.type('of members');
     assert.equal(await field(desk, '/unit').inputValue(), '% of members');
-    await fill(desk, '/unit', 'members');
+    await fill(desk, '/unit', '%');
+    await field(desk, '/unit').selectText();
+    await raw.keyboard.type('members');
+    assert.equal(await field(desk, '/unit').inputValue(), 'members');
     await raw.getByText('The documents show this number without %.').waitFor();
   });
 
@@ -104,6 +107,11 @@ inEachEngine('the Plan mode', (place) => {
     await raw.click('[data-act="reading-save"]');
     await until('the reading is saved', async () => (await savedAt(day, `${row}/reading/2026-01`)) === '4');
     await raw.getByText(/38%/u).waitFor();
+    await day.desk.act('plan', { base: 0, set: { [`${row}/unit`]: '% of members' } });
+    await raw.reload();
+    await raw.click('[data-act="add-reading"]');
+    await raw.fill('[data-field="reading"]', '400');
+    await raw.getByText(/This is more than \W?100%/u).waitFor();
   });
 
   test('the languages of the documents and of the writing are kept', async (t) => {

@@ -11,6 +11,9 @@ import { PERCENT, losesPercent, readTyped, understood } from './typed_value.js';
 const ROWS = { sentence: 2, text: 5 };
 const EXAMPLES = { month: '2027-03', date: '2029' };
 
+/** The keys of the units that were filled in from a figure's percent sign, and not edited since. @type {Set<string>} */
+const units_from_figures = new Set();
+
 /** @param {{at: string, label: string, type?: import('./typed_value.js').FieldType, hint?: string, placeholder?: string, unit_at?: string}} props `at` is the field's key, and `unit_at` that of its unit */
 export function PlanField({ at, label, type = 'line', hint, placeholder, unit_at }) {
   const { t, i18n } = useDesk(),
@@ -23,14 +26,18 @@ export function PlanField({ at, label, type = 'line', hint, placeholder, unit_at
     is_worded = type === 'line' || type in ROWS;
   /** @param {string} text */
   function onChange(text) {
-    // Tabbing into a unit selects its percent sign, and what is typed then says of what.
-    const replaces_percent = at.endsWith('/unit') && values[at] === '%' && /^\p{L}/u.test(text) && !PERCENT.test(text),
+    // Tabbing into a unit selects the percent sign that it took from a figure, and what is typed then says of what.
+    const replaces_percent =
+        units_from_figures.delete(at) && values[at] === '%' && /^\p{L}/u.test(text) && !PERCENT.test(text),
       typed = replaces_percent ? `% ${text}` : text;
     const reading = readTyped(i18n, type, typed, outline);
     setLast({ typed, value: 'value' in reading ? reading.value : undefined });
     store.type(at, typed, reading);
     // The figure is saved without its sign.
-    if (unit_at && !values[unit_at] && PERCENT.test(typed)) store.type(unit_at, '%', { value: '%' });
+    if (unit_at && !values[unit_at] && PERCENT.test(typed)) {
+      store.type(unit_at, '%', { value: '%' });
+      units_from_figures.add(unit_at);
+    }
   }
   const limit = type === 'text' && t('strategy_text_hint', { most: outline.limits.text }),
     shown = draft?.typed ?? (last.value === saved ? last.typed : saved),

@@ -12,7 +12,7 @@ import { joinFacts } from '../components/format.js';
 import { useRefresh } from '../components/hooks.js';
 import { ErrorText, Meter } from '../components/text.jsx';
 import { FIRST_INDICATOR, STRATEGY, indicatorIds, keysUnder, partsOf, textIn, valuesOf } from '../plan/outline.js';
-import { losesPercent, readTyped } from '../plan/typed_value.js';
+import { PERCENT, losesPercent, readTyped } from '../plan/typed_value.js';
 import { whileRestored } from './updates.js';
 
 /** @typedef {import('../plan/outline.js').Outline} Outline */
@@ -21,19 +21,29 @@ import { whileRestored } from './updates.js';
 /** Local, as in "2028-03-15". */
 const today = () => new Date(Date.now() - 60_000 * new Date().getTimezoneOffset()).toISOString().slice(0, 10);
 
+/**
+ * The key of a warning about a reading. It can still be saved: a growth rate, for example, can exceed 100%.
+ * @param {Record<string, string>} values @param {string} row @param {string} typed @param {number} value
+ */
+function warningOf(values, row, typed, value) {
+  const unit = values[`${row}/unit`] ?? '',
+    is_share = PERCENT.test(unit) && !['baseline', 'target'].some((key) => Number(values[`${row}/${key}`]) > 100);
+  if (losesPercent(typed, unit)) return 'strategy_percent_missing';
+  return is_share && value > 100 ? 'strategy_percent_high' : undefined;
+}
+
 /** @param {{row: string, outline: Outline, save: Save, onClose: () => void}} props */
 function ReadingForm({ row, outline, save, onClose }) {
   const i18n = useI18n(),
     { t } = i18n;
   const [typed, setTyped] = useState({ value: '', month: today().slice(0, 7) }),
     [problem, setProblem] = useState('');
+  const value = readTyped(i18n, 'number', typed.value, outline),
+    warning = warningOf(valuesOf(outline.fields), row, typed.value, 'value' in value ? Number(value.value) : 0);
   /** @param {Event} event */
   async function submit(event) {
     event.preventDefault();
-    const [value, month] = [
-      readTyped(i18n, 'number', typed.value, outline),
-      readTyped(i18n, 'month', typed.month || '?', outline),
-    ];
+    const month = readTyped(i18n, 'month', typed.month || '?', outline);
     if ('problem' in value) return setProblem(value.problem);
     if ('problem' in month) return setProblem(month.problem);
     if (month.value > today()) return setProblem(t('strategy_future_reading'));
@@ -47,9 +57,7 @@ function ReadingForm({ row, outline, save, onClose }) {
           dir="ltr"
           label={t('strategy_reading')}
           hint={t('strategy_reading_hint')}
-          error={
-            losesPercent(typed.value, outline.fields[`${row}/unit`]?.value) ? t('strategy_percent_missing') : undefined
-          }
+          error={warning && t(warning, { most: i18n.percent('100') })}
           value={typed.value}
           onChange={(value) => setTyped({ ...typed, value })}
         />
@@ -78,7 +86,8 @@ function Target({ row, name, outline, save }) {
     { t } = i18n,
     values = valuesOf(outline.fields),
     latest = keysUnder(values, `${row}/reading/`).sort().pop(),
-    unit = values[`${row}/unit`] ?? '',
+    own_unit = values[`${row}/unit`] ?? '',
+    unit = outline.translations[own_unit]?.[i18n.lang] ?? own_unit,
     is_percent = /^[%٪]$/u.test(unit),
     share = outline.progress[row];
   const [is_open, setOpen] = useState(false);
