@@ -184,6 +184,8 @@ struct strategy_plan {
 
     std::optional<plan_vision> vision{};
     strategy_details added{};
+
+    bool expects_projects = true;  // the agenda has group work, or the plan has projects from a budget vote
 };
 
 // Whether the line is a question. swot_line::is_prompt says whether it is a prompt.

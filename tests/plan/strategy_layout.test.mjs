@@ -7,6 +7,7 @@ import { READY_MADE, readyMadeItems } from '../../web/desk/prepare/ready_made.js
 import { slidesText, wordText } from '../documents/office_text.mjs';
 import { wordOf } from './documents.mjs';
 import { fillPlan, sizedDay } from './sized_day.mjs';
+import { StrategyDay } from './strategy_day.mjs';
 import { unzipped } from './word_file.mjs';
 
 const plain = (text) => text.replace(/\p{Cf}/gu, '');
@@ -80,6 +81,20 @@ test('a request names its projects, a percentage has its sign, and the slides ha
   assert.match(
     plain(slidesText(await day.file('slides.pptx?lang=en'))),
     /Sample background[^]*Action plan[^]*Sample governance[^]*Sample priority 3/u,
+  );
+});
+
+test('a strategy without group work does not speak of projects', async (t) => {
+  const options = ['a', 'b'].map((id) => ({ id, text: `Sample ${id}` })),
+    items = [{ id: 'v', kind: 'vote', title: 'Sample', method: 'plurality', role: 'priorities', options }],
+    day = await StrategyDay.open(t, { items });
+  await day.holds('v', [{ choice: 'a' }]);
+  await day.desk.act('plan', { base: 0, set: { 'strategy:indicator/1/name': 'Sample indicator' } });
+  const lines = await linesOf(day);
+  assert.ok(lines.some((line) => line.startsWith('The objectives come from the workshop.')));
+  assert.deepEqual(
+    lines.filter((line) => /project|working group/iu.test(line)),
+    [],
   );
 });
 

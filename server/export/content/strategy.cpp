@@ -252,7 +252,7 @@ strategy_part objective_part(
     if (!why.empty()) part.paragraphs.push_back(joined(why, " · "));
     if (std::string tie = tie_sentence(in, one); !tie.empty()) part.paragraphs.push_back(std::move(tie));
     if (!has_projects(one)) {
-        part.paragraphs.emplace_back(in(words::plan_no_project));
+        if (plan.expects_projects) part.paragraphs.emplace_back(in(words::plan_no_project));
         return part;
     }
     part.table = project_table(in, plan, one, with_names);

@@ -122,7 +122,8 @@ std::vector<strategy_part> summary_page(const voice& in, const strategy_record& 
         without_empty(
             {as_paragraph({attendance_text(in, told), voters_sentence(in, plan), projects_sentences(in, plan)})}),
         {}, {}}));
-    if (plan.added.has_content) parts.back().notes.emplace_back(in(words::who_decided));
+    if (plan.added.has_content)
+        parts.back().notes.emplace_back(in(plan.expects_projects ? words::who_decided : words::who_decided_objectives));
     return parts;
 }
 

@@ -132,7 +132,10 @@ public:
         add_vision();
         add_themes();
         add_funded_priorities();
+        plan_.expects_projects =
+            std::ranges::any_of(of_.items(), [](const auto& it) { return is_by_tables(it->plan); });
         for_each_priority(plan_, [&](plan_objective& priority) {
+            plan_.expects_projects = plan_.expects_projects || !priority.projects.empty();
             chosen_first(priority.projects);
             for (const plan_project& one : priority.projects)
                 plan_.is_tracked = plan_.is_tracked || (!one.is_void && !one.timeline.empty());
@@ -358,6 +361,7 @@ private:
 
     void add_loose_projects() {
         using kind = plan_loose_end::kind;
+        if (!plan_.expects_projects) return;
         for (const plan_objective& objective : plan_.objectives)
             if (objective.projects.empty() && objective.annulled.empty()) leave(kind::no_project, objective.text);
         each_project([&](const plan_project& one) {
