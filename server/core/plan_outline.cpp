@@ -70,10 +70,11 @@ std::string plan_outline(const disclosure::visible_workshop& of) {
         {"limits",
             {{"line", plan_line_max}, {"sentence", plan_sentence_max}, {"text", plan_text_max},
                 {"paragraph", plan_paragraph_max}, {"rows", plan_rows_max}}}};
+    view["languages"] = of.heading().languages;
     view["translations"] = json::object();
     for (const auto& [key, field] : of.plan_content()) {
         view["fields"][key] = {{"value", field.value}, {"entry", field.entry}};
-        if (!key.ends_with("/name")) continue;
+        if (!key.ends_with("/name") && !key.ends_with("/unit")) continue;
         for (const auto& [language, text] : of.with_translations({{{"", field.value}}}).by_language)
             if (!language.empty()) view["translations"][field.value][language] = text;
     }

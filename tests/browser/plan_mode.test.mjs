@@ -90,12 +90,17 @@ inEachEngine('the Plan mode', (place) => {
   test('an indicator takes readings in a workshop without projects', async (t) => {
     const options = ['a', 'b'].map((id) => ({ id, text: `Sample ${id}` })),
       items = [{ id: 'v', kind: 'vote', title: 'Sample', method: 'plurality', role: 'priorities', options }],
-      day = await StrategyDay.open(t, { items }),
+      day = await StrategyDay.open(t, { items, languages: ['ar', 'en'], translations: { عضو: { en: 'members' } } }),
       row = 'strategy:indicator/1';
     await day.holds('v', [{ choice: 'a' }]);
     await day.desk.act('plan', {
       base: 0,
-      set: { [`${row}/name`]: 'Sample indicator', [`${row}/baseline`]: '1', [`${row}/target`]: '9' },
+      set: {
+        [`${row}/name`]: 'Sample indicator',
+        [`${row}/unit`]: 'عضو',
+        [`${row}/baseline`]: '1',
+        [`${row}/target`]: '9',
+      },
     });
     const desk = await editor(t, day),
       { raw } = desk.page;
@@ -107,11 +112,15 @@ inEachEngine('the Plan mode', (place) => {
     await raw.click('[data-act="reading-save"]');
     await until('the reading is saved', async () => (await savedAt(day, `${row}/reading/2026-01`)) === '4');
     await raw.getByText(/38%/u).waitFor();
-    await day.desk.act('plan', { base: 0, set: { [`${row}/unit`]: '% of members' } });
-    await raw.reload();
     await raw.click('[data-act="add-reading"]');
-    await raw.fill('[data-field="reading"]', '400');
-    await raw.getByText(/This is more than \W?100%/u).waitFor();
+    await raw.fill('[data-field="reading"]', '50');
+    await raw.getByText('This is far beyond the target.').waitFor();
+    await raw.fill('[data-field="reading"]', '5');
+    await raw.fill('[data-field="reading-month"]', '2026-02');
+    await raw.click('[data-act="reading-save"]');
+    await raw.getByText(/Earlier: \W?4\W? \(January 2026\)/u).waitFor();
+    await raw.getByText('Sample indicator (members)').waitFor();
+    await raw.selectOption('[data-field="document-language"]', 'en');
   });
 
   test('the languages of the documents and of the writing are kept', async (t) => {

@@ -12,7 +12,8 @@
  * @property {Objective[]} objectives
  * @property {Record<string, {value: string, entry: number}>} fields by "TARGET:FIELD"; a cleared one is ''
  * @property {Record<string, Wire>} progress by indicator, from 0 at its baseline to 1 at its target
- * @property {Record<string, Record<string, string>>} translations of the indicators' names, by language
+ * @property {Record<string, Record<string, string>>} translations of the indicators' names and units, by language
+ * @property {string[]} languages of the workshop
  * @property {Funding} funding
  * @property {Record<'line' | 'sentence' | 'text' | 'paragraph' | 'rows', number>} limits
  * @property {Cost} [cost]

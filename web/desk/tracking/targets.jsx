@@ -12,7 +12,7 @@ import { joinFacts } from '../components/format.js';
 import { useRefresh } from '../components/hooks.js';
 import { ErrorText, Meter } from '../components/text.jsx';
 import { FIRST_INDICATOR, STRATEGY, indicatorIds, keysUnder, partsOf, textIn, valuesOf } from '../plan/outline.js';
-import { PERCENT, losesPercent, readTyped } from '../plan/typed_value.js';
+import { losesPercent, readTyped } from '../plan/typed_value.js';
 import { whileRestored } from './updates.js';
 
 /** @typedef {import('../plan/outline.js').Outline} Outline */
@@ -22,14 +22,15 @@ import { whileRestored } from './updates.js';
 const today = () => new Date(Date.now() - 60_000 * new Date().getTimezoneOffset()).toISOString().slice(0, 10);
 
 /**
- * The key of a warning about a reading. It can still be saved: a growth rate, for example, can exceed 100%.
- * @param {Record<string, string>} values @param {string} row @param {string} typed @param {number} value
+ * The key of a warning about a reading, which can be saved all the same.
+ * @param {Record<string, string>} values @param {string} row @param {string} typed @param {string} value as it would be saved
  */
 function warningOf(values, row, typed, value) {
-  const unit = values[`${row}/unit`] ?? '',
-    is_share = PERCENT.test(unit) && !['baseline', 'target'].some((key) => Number(values[`${row}/${key}`]) > 100);
-  if (losesPercent(typed, unit)) return 'strategy_percent_missing';
-  return is_share && value > 100 ? 'strategy_percent_high' : undefined;
+  if (losesPercent(typed, values[`${row}/unit`])) return 'strategy_percent_missing';
+  const baseline = Number(values[`${row}/baseline`] ?? 0),
+    planned = Number(values[`${row}/target`]) - baseline,
+    is_far = value !== '' && planned !== 0 && (Number(value) - baseline) / planned >= 2;
+  return is_far ? 'strategy_reading_far' : undefined;
 }
 
 /** @param {{row: string, outline: Outline, save: Save, onClose: () => void}} props */
@@ -39,7 +40,7 @@ function ReadingForm({ row, outline, save, onClose }) {
   const [typed, setTyped] = useState({ value: '', month: today().slice(0, 7) }),
     [problem, setProblem] = useState('');
   const value = readTyped(i18n, 'number', typed.value, outline),
-    warning = warningOf(valuesOf(outline.fields), row, typed.value, 'value' in value ? Number(value.value) : 0);
+    warning = warningOf(valuesOf(outline.fields), row, typed.value, 'value' in value ? value.value : '');
   /** @param {Event} event */
   async function submit(event) {
     event.preventDefault();
@@ -57,7 +58,7 @@ function ReadingForm({ row, outline, save, onClose }) {
           dir="ltr"
           label={t('strategy_reading')}
           hint={t('strategy_reading_hint')}
-          error={warning && t(warning, { most: i18n.percent('100') })}
+          error={warning && t(warning)}
           value={typed.value}
           onChange={(value) => setTyped({ ...typed, value })}
         />
@@ -85,7 +86,7 @@ function Target({ row, name, outline, save }) {
   const i18n = useI18n(),
     { t } = i18n,
     values = valuesOf(outline.fields),
-    latest = keysUnder(values, `${row}/reading/`).sort().pop(),
+    [latest, ...earlier] = keysUnder(values, `${row}/reading/`).sort().reverse(),
     own_unit = values[`${row}/unit`] ?? '',
     unit = outline.translations[own_unit]?.[i18n.lang] ?? own_unit,
     is_percent = /^[%٪]$/u.test(unit),
@@ -110,6 +111,9 @@ function Target({ row, name, outline, save }) {
         )}
       </p>
       {share !== undefined && <Meter value={Math.max(0, toNumber(share))} max={1} />}
+      {earlier.length > 0 && (
+        <p class="small soft">{joinFacts(...earlier.map((key) => figure('strategy_earlier', key, key.slice(-7))))}</p>
+      )}
       {save && is_open && <ReadingForm {...{ row, outline, save }} onClose={() => setOpen(false)} />}
       {save && !is_open && (
         <div class="row">
@@ -154,7 +158,7 @@ export function Targets({ api, workshop, access }) {
     )
       .finally(load)
       .then(() => {});
-  const { languages = [] } = workshop,
+  const { languages } = outline,
     offered = offeredLanguages(languages),
     lang = defaultLanguage(languages, chosen, i18n.lang);
   const download = () =>
