@@ -99,8 +99,9 @@ std::string page_policy(std::string_view script_hash, std::string_view style_has
     if (frames == framing::frames_own) policy.append("; frame-src 'self' blob:");
     policy.append("; base-uri 'none'; form-action 'none'");
     // `frame-ancestors *` would refuse local files and sandboxed frames.
+    // A blob frame inherits this policy, and WebKit then applies `frame-ancestors` to it.
     if (frames != framing::framed_by_any)
-        policy.append("; frame-ancestors ").append(frames == framing::framed_by_own ? "'self'" : "'none'");
+        policy.append("; frame-ancestors ").append(frames == framing::none ? "'none'" : "'self'");
     policy.append("; require-trusted-types-for 'script'");
     return policy;
 }

@@ -71,8 +71,9 @@ TEST_CASE("a page allows its own script and style by hash, and its own server al
     const auto phone = field(*serve("/482913"), "Content-Security-Policy");
     CHECK(phone.find("script-src 'sha256-c2NyaXB0' 'self';") != std::string::npos);
     CHECK(phone.find("frame-ancestors 'none';") != std::string::npos);
-    CHECK(field(*serve("/desk/482913"), "Content-Security-Policy").find("; frame-src 'self' blob:; base-uri") !=
-        std::string::npos);
+    const auto console = field(*serve("/desk/482913"), "Content-Security-Policy");
+    CHECK(console.find("; frame-src 'self' blob:; base-uri") != std::string::npos);
+    CHECK(console.find("; frame-ancestors 'self';") != std::string::npos);
 }
 
 TEST_CASE("the phone's page comes in the reader's language") {
