@@ -21,16 +21,17 @@ import { whileRestored } from './updates.js';
 /** Local, as in "2028-03-15". */
 const today = () => new Date(Date.now() - 60_000 * new Date().getTimezoneOffset()).toISOString().slice(0, 10);
 
-/**
- * The key of a warning about a reading, which can be saved all the same.
- * @param {Record<string, string>} values @param {string} row @param {string} typed @param {string} value as it would be saved
- */
+/** Twice the planned change or more, which is usually a typing error. @param {Record<string, string>} values @param {string} row @param {string} value */
+function isFarBeyondTarget(values, row, value) {
+  const baseline = Number(values[`${row}/baseline`] ?? 0),
+    planned = Number(values[`${row}/target`]) - baseline;
+  return value !== '' && planned !== 0 && (Number(value) - baseline) / planned >= 2;
+}
+
+/** The key of a warning about a reading, which can be saved all the same. @param {Record<string, string>} values @param {string} row @param {string} typed @param {string} value as it would be saved */
 function warningOf(values, row, typed, value) {
   if (losesPercent(typed, values[`${row}/unit`])) return 'strategy_percent_missing';
-  const baseline = Number(values[`${row}/baseline`] ?? 0),
-    planned = Number(values[`${row}/target`]) - baseline,
-    is_far = value !== '' && planned !== 0 && (Number(value) - baseline) / planned >= 2;
-  return is_far ? 'strategy_reading_far' : undefined;
+  return isFarBeyondTarget(values, row, value) ? 'strategy_reading_far' : undefined;
 }
 
 /** @param {{row: string, outline: Outline, save: Save, onClose: () => void}} props */
@@ -86,7 +87,9 @@ function Target({ row, name, outline, save }) {
   const i18n = useI18n(),
     { t } = i18n,
     values = valuesOf(outline.fields),
-    [latest, ...earlier] = keysUnder(values, `${row}/reading/`).sort().reverse(),
+    readings = keysUnder(values, `${row}/reading/`).sort().reverse(),
+    [latest, ...earlier] = readings,
+    doubtful = readings.find((key) => isFarBeyondTarget(values, row, values[key])),
     own_unit = values[`${row}/unit`] ?? '',
     unit = outline.translations[own_unit]?.[i18n.lang] ?? own_unit,
     is_percent = /^[%٪]$/u.test(unit),
@@ -113,6 +116,9 @@ function Target({ row, name, outline, save }) {
       {share !== undefined && <Meter value={Math.max(0, toNumber(share))} max={1} />}
       {earlier.length > 0 && (
         <p class="small soft">{joinFacts(...earlier.map((key) => figure('strategy_earlier', key, key.slice(-7))))}</p>
+      )}
+      {save && doubtful && (
+        <p class="warning">{t('strategy_reading_doubtful', { month: dateText(i18n, doubtful.slice(-7)) })}</p>
       )}
       {save && is_open && <ReadingForm {...{ row, outline, save }} onClose={() => setOpen(false)} />}
       {save && !is_open && (
