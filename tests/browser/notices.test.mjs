@@ -43,7 +43,7 @@ inEachEngine('notices', (place) => {
       [...'baa'].map((choice) => ({ choice })),
     );
     const desk = await Desk.open(await place.context(t), day.running);
-    await desk.sees('the notice', () => document.querySelector('[data-notice=reopening-decided]'));
+    await desk.sees('the notice', () => !!document.querySelector('[data-notice=reopening-decided]'));
     await desk.sees('the projector’s preview', () => {
       const page = document.querySelector('iframe')?.contentDocument;
       return page?.querySelector('.heading') && !page.querySelector('[data-notice]');

@@ -6,22 +6,10 @@ import { test } from 'node:test';
 import { agendaOf, poll } from '../support/agenda.mjs';
 import { connect } from '../support/client.mjs';
 import { until } from '../support/until.mjs';
-import { violations } from './room/axe.mjs';
+import { violationsWherePossible } from './room/axe.mjs';
 import { addsItem, saves } from './room/editor.mjs';
 import { Desk, Phone, Stage } from './room/people.mjs';
 import { atEnd, facilitator, inEachEngine, server } from './room/suite.mjs';
-
-const seesText = (person, selector, text) =>
-  person.sees(
-    `${selector} says "${text}"`,
-    (where, wanted) =>
-      document
-        .querySelector(where)
-        ?.textContent.replace(/\p{Cf}/gu, '')
-        .includes(wanted),
-    selector,
-    text,
-  );
 
 async function room(place, t, items) {
   const running = await server(t, agendaOf(items)),
@@ -51,7 +39,7 @@ inEachEngine('reasons and numbers', (place) => {
     await desk.opens('first');
     await cast('first', 1, choices('aaaabbb'));
     await desk.closes();
-    await seesText(desk, '[data-part="close-result"]', 'One voter could change that');
+    await desk.seesTextIn('[data-part="close-result"]', 'One voter could change that');
     await stage.shows({ item: 'first', view: 'closed' });
     for (const { page } of [stage, phone])
       assert.doesNotMatch(await page.eval(() => document.body.innerText), /One voter/);
@@ -60,20 +48,21 @@ inEachEngine('reasons and numbers', (place) => {
     await phone.sees('the form for reasons', () => !!document.querySelector('.reason-entry'));
     await phone.page.type('[data-word="0"]', '<b>It is cheaper</b>');
     await phone.send();
-    await seesText(phone, '.hint', 'Choose the option and the side');
-    assert.deepEqual(await violations(phone.page), []);
+    await phone.seesTextIn('.hint', 'Choose the option and the side');
+    assert.deepEqual(await violationsWherePossible(phone.page), []);
     await phone.votes({ words: ['', 'Nobody can run it'], categories: ['for:b', 'against:a'] });
     await desk.closes();
     await desk.reveals();
-    await seesText(stage, '#scene', 'Nobody can run it');
-    assert.deepEqual(await violations(stage.page), []);
+    await stage.seesTextIn('#scene', 'Nobody can run it');
+    assert.deepEqual(await violationsWherePossible(stage.page), []);
 
     // Not every press is a command, so there is no log entry to wait for.
     await until('Space leads to the second round', async () => {
-      await desk.page.raw.keyboard.press('Space');
-      return desk.page.raw.waitForSelector(OPEN_AGAIN, { state: 'attached', timeout: 4000 }).catch(() => false);
+      await desk.page.press('Space');
+      const isOpen = () => desk.page.eval((where) => !!document.querySelector(where), OPEN_AGAIN);
+      return until('the vote is open again', isOpen, { timeoutMs: 4000 }).catch(() => false);
     });
-    await seesText(phone, '[data-option="b"] .option-reasons', '<b>It is cheaper</b>');
+    await phone.seesTextIn('[data-option="b"] .option-reasons', '<b>It is cheaper</b>');
     await cast('first', 2, choices('abbbbbb'));
     await remote.act('close', { item: 'first' });
     await stage.shows({ item: 'first', view: 'closed' });
@@ -85,7 +74,7 @@ inEachEngine('reasons and numbers', (place) => {
     const { running, remote, desk, stage, phone, cast } = await room(place, t, []),
       id = await addsItem(desk, 'number');
     for (const [name, text] of Object.entries({ question: 'How many?', unit: 'employees', max: '500' }))
-      await desk.page.raw.fill(`[data-field="${name}"]`, text);
+      await desk.fills(`[data-field="${name}"]`, text);
     await saves(desk);
     await remote.act('open', { item: id });
     await remote.act('reveal', { item: id });
@@ -94,24 +83,24 @@ inEachEngine('reasons and numbers', (place) => {
       900: 'highest possible answer is 500',
       some: 'Enter one number',
     })) {
-      await phone.page.raw.fill('[data-field="number"]', typed);
+      await phone.fills('[data-field="number"]', typed);
       await phone.send();
-      await seesText(phone, '#number-problem', message);
-      assert.equal(await phone.page.raw.inputValue('[data-field="number"]'), typed);
+      await phone.seesTextIn('#number-problem', message);
+      assert.equal(await phone.valueIn('[data-field="number"]'), typed);
     }
-    assert.deepEqual(await violations(phone.page), []);
-    await phone.page.raw.fill('[data-field="number"]', '١٢');
-    await seesText(phone, '[data-action="send"]', 'Submit: 12 employees');
+    assert.deepEqual(await violationsWherePossible(phone.page), []);
+    await phone.fills('[data-field="number"]', '١٢');
+    await phone.seesTextIn('[data-action="send"]', 'Submit: 12 employees');
     await phone.votes({});
-    await seesText(stage, '#scene', 'Results appear after 9 more votes');
+    await stage.seesTextIn('#scene', 'Results appear after 9 more votes');
     await cast(
       id,
       1,
       [3, 5, 20, 400].map((number) => ({ number })),
     );
     await remote.act('close', { item: id });
-    await seesText(stage, '[data-fact="median"]', '12');
-    assert.deepEqual(await violations(stage.page), []);
+    await stage.seesTextIn('[data-fact="median"]', '12');
+    assert.deepEqual(await violationsWherePossible(stage.page), []);
     assert.equal((await running.results()).items[0].rounds[0].ballots, 5);
   });
 });

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 
 import { TOPICS } from '../../web/samples/hebron.js';
 import { htmlText } from '../documents/html_text.mjs';
-import { violations } from './room/axe.mjs';
+import { violationsWherePossible } from './room/axe.mjs';
 import { Stage } from './room/people.mjs';
 import { leadSample } from './room/sample.mjs';
 import { arrivesInConsole, openStartPage } from './room/start_page.mjs';
@@ -20,7 +20,7 @@ inEachEngine('the sample workshop', (place) => {
       const running = await server(t, null),
         context = await place.context(t),
         desk = await openStartPage(context, running, lang);
-      assert.deepEqual(await violations(desk.page), []);
+      assert.deepEqual(await violationsWherePossible(desk.page), []);
       await desk.click('[data-act="sample-run"]');
       const { code } = await arrivesInConsole(desk, running),
         stage = await Stage.open(context, running);

@@ -112,6 +112,7 @@ class Page {
   }
 
   async type(selector, text) {
+    if (text === '') return; // the driver refuses an empty text
     await this.#command('POST', `/element/${await this.#element(selector)}/value`, {
       text: text.replaceAll('\n', keyCodes.Enter),
     });

@@ -29,6 +29,36 @@ export class Person {
     );
   }
 
+  /** Replaces the text of the first field that matches, and leaves the focus there. */
+  async fills(selector, text) {
+    await this.sees(`${selector} is shown`, (where) => !!document.querySelector(where)?.checkVisibility(), selector);
+    await this.page.eval(
+      (where, wanted) => {
+        const field = document.querySelector(where);
+        field.focus();
+        field.value = wanted;
+        field.dispatchEvent(new Event('input', { bubbles: true }));
+      },
+      selector,
+      text,
+    );
+  }
+
+  valueIn = (selector) => this.page.eval((where) => document.querySelector(where)?.value, selector);
+
+  /** Direction marks are ignored. */
+  seesTextIn = (selector, text) =>
+    this.sees(
+      `${selector} says "${text}"`,
+      (where, wanted) =>
+        document
+          .querySelector(where)
+          ?.textContent.replace(/\p{Cf}/gu, '')
+          .includes(wanted),
+      selector,
+      text,
+    );
+
   seesLanguage = (lang) =>
     this.sees(`the page is in ${lang}`, (wanted) => document.documentElement.lang === wanted, lang);
 
