@@ -133,7 +133,7 @@ public:
         add_themes();
         add_funded_priorities();
         plan_.expects_projects =
-            std::ranges::any_of(of_.items(), [](const auto& it) { return is_by_tables(it->plan); });
+            std::any_of(of_.items().begin(), of_.items().end(), [](const auto& it) { return is_by_tables(it->plan); });
         for_each_priority(plan_, [&](plan_objective& priority) {
             plan_.expects_projects = plan_.expects_projects || !priority.projects.empty();
             chosen_first(priority.projects);
