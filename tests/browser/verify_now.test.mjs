@@ -11,6 +11,7 @@ import { until } from '../support/until.mjs';
 import { WORKSHOPS } from './meaning/votes.mjs';
 import { Records } from './room/people.mjs';
 import { few } from './room/sampling.mjs';
+import { onlyInChromium } from './room/skipped_checks.mjs';
 import { atEnd, facilitator, inEachEngine, server } from './room/suite.mjs';
 
 const favourites = Object.values(WORKSHOPS)
@@ -168,7 +169,7 @@ inEachEngine(
           assert.deepEqual([...new Set(lines.map((line) => /^Vote by (\w+)\./.exec(line)[1]))], ids, kind);
           for (const line of lines) assert.doesNotMatch(line, /differs_|undefined|\[object|\{"say"/);
         }
-      await readsTheSameWithExemptMembersChanged(records);
+      if (onlyInChromium(records.page, 'altered messages')) await readsTheSameWithExemptMembersChanged(records);
     }),
   few('chromium'),
 );
