@@ -142,6 +142,8 @@ TEST_CASE("a day that stopped early has a plan too") {
     CHECK(w.is_open("unanswered", "No testing"));
     w.votes_on_priorities();
     CHECK(w.told()["objectives"].size() == 2);
+    CHECK_FALSE(w.is_open("no-project", "Laboratory"));  // no group work is planned
+    w.sits_at_tables();
     CHECK(w.is_open("no-project", "Laboratory"));
 }
 
