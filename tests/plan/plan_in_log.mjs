@@ -120,7 +120,7 @@ export function planIn(log) {
     projects: counted,
     money: tables?.params.money,
     open: [
-      ...objectives.filter((one) => one.projects.length === 0).map(({ text }) => ['no_project', text]),
+      ...objectives.filter((one) => tables && one.projects.length === 0).map(({ text }) => ['no_project', text]),
       ...lacks('no_lead', 'lead'),
       ...lacks('no_date', 'by'),
       ...lacks('no_cost', 'cost'),
