@@ -83,6 +83,14 @@ function timeVerification(name) {
   });
 }
 
+/** Runs in the page, which shows an empty workshop: the samples are compared with their results only. */
+function skipDisplayedRounds() {
+  const { postMessage } = Worker.prototype;
+  Worker.prototype.postMessage = function (input) {
+    postMessage.call(this, { ...input, displayed: undefined });
+  };
+}
+
 const median = (values) => [...values].sort((a, b) => a - b)[values.length >> 1];
 
 const running = await Server.start(agendaOf([{ id: 'start', kind: 'slide', title: 'Sample' }])),
@@ -91,6 +99,7 @@ const running = await Server.start(agendaOf([{ id: 'start', kind: 'slide', title
 try {
   const records = await Records.open(await browser.context(), running);
   await records.seesRounds(0);
+  await records.page.eval(skipDisplayedRounds);
   for (const [name, size] of Object.entries({ small: voters, large: 10 * voters }))
     await records.page.eval(
       (key, files) => {
