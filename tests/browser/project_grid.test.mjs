@@ -59,19 +59,7 @@ async function groupWork(t, place, ...sheets) {
       where,
       text,
     );
-  const fills = async (where, text) => {
-    await desk.sees(`${where} is there`, (at) => !!document.querySelector(at), where);
-    await desk.page.eval(
-      (at, value) => {
-        const field = document.querySelector(at);
-        field.focus();
-        field.value = value;
-        field.dispatchEvent(new Event('input', { bubbles: true }));
-      },
-      where,
-      text,
-    );
-  };
+  const fills = (where, text) => desk.fills(where, text);
   const saves = async (act = 'project-save') => {
     await desk.click(`[data-act="${act}"]`);
     await desk.sees('the editor has closed', () => !document.querySelector('dialog'));
