@@ -16,8 +16,13 @@ function releaseMeeting(file) {
   return { name: `release_${version}`, archive: join(RELEASES, `${version}.tar.gz`), code };
 }
 
+async function recordedMeeting(name) {
+  const { REPORT_DATES } = await import(`./meetings/${name}.mjs`);
+  return { name, archive: archiveOf(name), report_dates: REPORT_DATES };
+}
+
 export const meetings = [
-  ...meetingNames.map((name) => ({ name, archive: archiveOf(name) })),
+  ...(await Promise.all(meetingNames.map(recordedMeeting))),
   ...readdirSync(RELEASES)
     .filter((file) => file.endsWith('.json'))
     .map(releaseMeeting),

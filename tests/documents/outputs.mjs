@@ -68,6 +68,15 @@ async function documentsIn(workshop, lang, archive, has_cards) {
   };
 }
 
+/** The strategy as adopted, and a progress report for each date. @param {string[]} [dates] */
+async function historyIn(workshop, lang, dates) {
+  if (!dates) return {};
+  const word = async (route) => wordText(await download(workshop, `${route}&lang=${lang}`)),
+    texts = { adopted: await word('strategy.docx?as=adopted') };
+  for (const date of dates) texts[`progress_${date}`] = await word(`progress.docx?date=${date}`);
+  return texts;
+}
+
 /** In each format, the ballots of the first vote that it can hold. */
 async function ballotFiles(workshop) {
   const { items } = await readJson(workshop, 'results'),
@@ -85,7 +94,7 @@ async function ballotFiles(workshop) {
 
 /**
  * @param {import('node:test').TestContext} t
- * @param {{archive: string, code?: string}} meeting a data folder as a .tar.gz, and the workshop in it if there are several
+ * @param {{archive: string, code?: string, report_dates?: string[]}} meeting a data folder as a .tar.gz, and the workshop in it if there are several
  * @param {string} folder a temporary one, for the data
  * @returns {Promise<Map<string, string>>} by file name
  */
@@ -109,9 +118,13 @@ export async function outputsOf(t, meeting, folder) {
     'ballot_files.txt': await ballotFiles(workshop),
     'verify.txt': `${verified.stdout}${verified.stderr}[exit status ${verified.status}]`,
   };
-  for (const lang of ['en', 'ar'].filter((each) => agenda.languages.includes(each)))
-    for (const [name, text] of Object.entries(await documentsIn(workshop, lang, archive, has_cards)))
-      texts[`${name}.${lang}.txt`] = text;
+  for (const lang of ['en', 'ar'].filter((each) => agenda.languages.includes(each))) {
+    const documents = {
+      ...(await documentsIn(workshop, lang, archive, has_cards)),
+      ...(await historyIn(workshop, lang, meeting.report_dates)),
+    };
+    for (const [name, text] of Object.entries(documents)) texts[`${name}.${lang}.txt`] = text;
+  }
   const readable = (text) => `${text.replace(DIRECTION_MARKS, '').replaceAll('\r\n', '\n').trimEnd()}\n`;
   return new Map(Object.entries(texts).map(([name, text]) => [name, readable(text)]));
 }
