@@ -33,6 +33,9 @@ for word in "$@"; do
 done
 
 top=$(dirname "${BASH_SOURCE[0]}")/..
+
+# Without the WebAssembly library, check_library reports the skip, and other tests check the pages without it.
+[ -f "$top/build/wasm/record.wasm" ] || export SAWT_LIBRARY=no
 # shellcheck source=tests/node_options.sh
 . "$top/tests/node_options.sh"
 

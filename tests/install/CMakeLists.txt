@@ -19,7 +19,7 @@ if(SAWT_SANITIZE)
   set(build_subproject 0)
 endif()
 add_test(NAME plain_cmake COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/plain_cmake.sh ${PROJECT_SOURCE_DIR} ${CMAKE_CURRENT_BINARY_DIR}/plain ${build_subproject})
-set_tests_properties(plain_cmake PROPERTIES TIMEOUT 1200)
+set_tests_properties(plain_cmake PROPERTIES TIMEOUT 1200 ENVIRONMENT "CMAKE_GENERATOR=${CMAKE_GENERATOR}")
 
 add_test(NAME build_memory COMMAND ${CMAKE_COMMAND} -D root=${CMAKE_CURRENT_BINARY_DIR}/root -P ${CMAKE_CURRENT_SOURCE_DIR}/build_memory.cmake)
 
