@@ -111,7 +111,8 @@ enum class deed : std::uint8_t {
     update,
     role,
     plan,
-    limit
+    limit,
+    plan_register
 };
 
 std::string_view to_text(deed what);

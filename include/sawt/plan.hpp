@@ -1,16 +1,18 @@
-// The strategy as the room has made it: what was adopted, what each priority grew from and answers, the projects that
-// tables wrote for it, and what is still open. It is no object of its own: the threads of the log are followed back, so
-// it can be read at any moment and cannot say anything else than the log. Pure.
+// The strategy: the objectives and projects that the room chose, with what the organisers have added and changed in the
+// plan's register. It is computed from the log, for any date and entry. Pure.
 #pragma once
 
 #include <sawt/notice.hpp>
 #include <sawt/numbers.hpp>
+#include <sawt/participation.hpp>
+#include <sawt/plan_versions.hpp>
 #include <sawt/workshop.hpp>
 #include <sawt/plan_content.hpp>
 
 #include <nlohmann/json_fwd.hpp>
 
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -21,6 +23,8 @@ namespace sawt {
 struct cost_band {
     rational above;
     std::optional<rational> upto;
+
+    friend bool operator==(const cost_band&, const cost_band&) = default;
 };
 
 struct plan_amount {
@@ -32,6 +36,14 @@ struct plan_amount {
 struct plan_budget {
     plan_amount available;
     rational allocated;
+};
+
+enum class project_origin : std::uint8_t { working_group, budget_vote, organisers };
+
+// What the approved version says about a project.
+struct approved_project {
+    std::optional<cost_band> cost{};
+    std::string by{};
 };
 
 // The sheet of one project. Answers that nobody gave are "".
@@ -73,6 +85,25 @@ struct plan_project {
     std::vector<spending_record> spending{};
     plan_details details{};
 
+    // Its id in the register, which no other project ever has. One that the organisers added has no `item` or `table`.
+    std::string subject{};
+    project_origin origin = project_origin::working_group;
+    bool is_taken_up = false;         // the room did not select it, and the organisers put it in the plan
+    bool is_dropped_by_room = false;  // it was approved, and the room's results no longer select it
+
+    // The questions whose answers the organisers changed by more than their spelling. `room_cost` and `room_by` are
+    // what the room voted on, or else what the working group wrote.
+    std::set<std::string> changed_answers{};
+    std::optional<cost_band> room_cost{};
+    std::string room_by{};
+
+    std::set<std::string> hidden_answers{};
+    std::optional<approved_project> approved{};  // if it is in the approved version, and not as dropped
+
+    // Whether it counts in the current total.
+    bool is_active() const { return is_planned && status() != project_status::dropped; }
+    bool is_overspent() const { return spent && cost && cost->upto && *spent > *cost->upto; }
+
     project_status status() const { return timeline.empty() ? project_status::not_started : timeline.back().status; }
 };
 
@@ -112,6 +143,8 @@ struct plan_objective {
     decimal percent{};  // `share`, rounded so that it neither ties with another option nor crosses a majority
 
     plan_details details{};
+
+    bool is_dropped_by_room = false;  // it was approved and keeps its number, but the room's results no longer adopt it
 };
 
 // The notices beside the result of a vote that the plan rests on.
@@ -150,6 +183,88 @@ struct plan_vision {
     std::uint64_t ballots = 0;
 };
 
+// Requested money counts as still needed. One project's surplus does not reduce what another needs. A dropped project
+// requests and needs nothing.
+struct funding_status {
+    rational committed{}, requested{}, surplus{};
+    cost_band needed{};  // without an upper bound if a cost has none, or is unknown
+};
+
+struct plan_totals {
+    std::optional<cost_band> cost{};           // the current total: of the active projects
+    std::optional<cost_band> approved_cost{};  // the same in the approved version
+    std::optional<rational> spent{};           // on all projects; absent if nothing was recorded
+    rational spent_on_dropped{};               // the part of it whose projects are not in `cost`
+    funding_status funding{};
+    std::size_t projects = 0, uncosted = 0, done = 0, overdue = 0;  // active ones
+    // Indicators with a target that is due. Once there is a version, these count its targets, not revised or new ones.
+    std::size_t targets_due = 0, targets_met = 0;
+};
+
+// One side of a difference. It is empty if there was no value.
+struct plan_figure {
+    std::optional<cost_band> amount{};  // money
+    std::optional<rational> number{};   // in `unit`
+    std::string unit{}, words{}, date{};
+    std::optional<target_bound> bound{};
+    std::optional<indicator_kind> kind{};
+    std::optional<project_status> status{};
+    std::optional<bool> is_reached{};
+
+    friend bool operator==(const plan_figure&, const plan_figure&) = default;
+};
+
+// A change that led to a difference.
+struct plan_cause {
+    entry_number entry = 0;
+    std::string from{};    // the day from which it applies
+    std::string reason{};  // "" if none was given, or the reader may not see it
+};
+
+// A revision since the approval, or a correction to the figures of the previous report.
+struct plan_difference {
+    // The figure of an added or dropped project is its cost, and that of an indicator is its last target. `measure` is
+    // an indicator's unit or kind. The last four occur only as corrections.
+    enum class kind : std::uint8_t {
+        objective_added,
+        objective_dropped,
+        project_added,
+        project_dropped,
+        cost,
+        deadline,
+        indicator_added,
+        indicator_removed,
+        measure,
+        baseline,
+        target,
+        reading,
+        status,
+        spent,
+        committed
+    };
+    kind is = kind::cost;
+    std::string subject{};
+    std::string number{};  // of the objective or project; "" for the vision
+    local_text title{};    // likewise
+    std::string indicator{};
+    local_text indicator_name{};
+    plan_figure before{}, after{};
+    bool is_by_room = false;           // it follows from a vote or group work, not from the organisers
+    std::vector<plan_cause> causes{};  // oldest first; empty if it is by the room
+};
+
+// With hyphens, as in "project-added".
+std::string_view to_text(plan_difference::kind is);
+std::string_view to_text(project_origin origin);
+
+// A progress report, issued or not.
+struct plan_period {
+    std::string from{}, to{};  // `from` is "" if there is neither an earlier report nor an approval
+    std::string narrative{};
+    std::optional<issued_report> issued{}, previous{};
+    std::vector<plan_difference> corrections{};  // made after `previous` was issued, to what it reported
+};
+
 struct strategy_plan {
     std::string item;  // the first vote on the priorities; "" where none has decided anything yet
     round_number round = 0;
@@ -186,7 +301,37 @@ struct strategy_plan {
     strategy_details added{};
 
     bool expects_projects = true;  // the agenda has group work, or the plan has projects from a budget vote
+
+    entry_number entry = 0;  // the last one that was used
+    std::string today{};     // the day for which targets and deadlines were assessed; "" if they were not
+    workshop_attendance attendance{};
+    plan_totals totals{};
+
+    // The version that this plan is (`is_version`), or else the latest that was approved by then.
+    std::optional<approved_version> version{};
+    bool is_version = false;
+    std::vector<plan_difference> revisions{};  // since `version`. Of a version itself: since the one before it
+    std::optional<plan_period> period{};       // if a day or a report was asked for
 };
+
+// Which plan plan_at gives. The default is the current one with everything that was recorded.
+struct plan_query {
+    std::string day{};            // only changes that apply by this day; "" for all
+    entry_number entry = 0;       // only entries up to this one; 0 for all
+    std::string today{};          // assesses targets and deadlines if there is no `day`
+    std::int64_t utc_offset = 0;  // in seconds. A change without a date applies from the local day of its entry
+    bool has_progress = true;     // false omits readings, status, spending and news
+
+    // The number of a version or report, which then sets all of the above. It must exist.
+    std::uint32_t version = 0, report = 0;
+};
+
+// A version has no progress, except that its dropped projects have that status. Text that has been hidden since is
+// replaced with "[…]", and translations that have been added since are included.
+strategy_plan plan_at(const workshop& of, const plan_query& query);
+
+// The first version that was not withdrawn. Without one, it is the current plan without progress.
+plan_query adopted_plan_query(const workshop& of);
 
 // Whether the line is a question. swot_line::is_prompt says whether it is a prompt.
 bool is_swot_prompt(std::string_view line);
@@ -194,28 +339,24 @@ bool is_swot_prompt(std::string_view line);
 // Whether the vote funds options from a budget.
 bool is_budget(const item& vote);
 
+// The same as plan_at with the default query.
 strategy_plan plan_of(const workshop& of);
 
 // What the organisers' fields about it begin with.
 std::string content_target(const plan_objective& of);
 std::string content_target(const plan_project& of);
 
-// Attaches the fields to the objectives and planned projects. plan_of has done this.
+// Attaches the fields to the objectives and planned projects. Kept for programs written for 0.6; use plan_at.
 strategy_plan with_content(strategy_plan plan, const plan_fields& fields);
-
-// Requested money counts as still needed. One project's surplus does not reduce what another needs.
-struct funding_status {
-    rational committed{}, requested{}, surplus{};
-    cost_band needed{};  // without an upper bound if a cost has none, or is unknown
-};
 
 funding_status funding_of(const plan_project& project);
 funding_status funding_of(const strategy_plan& plan);  // of the planned projects together
 
+// These two are kept for programs written for 0.6. They cannot undo later edits; plan_at can.
 // Without readings after this month, and without the status, news and spending that were recorded from `end` on.
 strategy_plan as_of(strategy_plan plan, std::string_view month, utc_seconds end);
 
-// The plan as it was adopted: without the readings, status and news that were recorded for its projects afterwards.
+// Without the readings, status and news that were recorded for its projects afterwards.
 strategy_plan without_progress(strategy_plan plan);
 
 // Calls `visit` with each objective, and then with each priority that was not adopted.

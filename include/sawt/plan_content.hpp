@@ -4,6 +4,7 @@
 #pragma once
 
 #include <sawt/entry.hpp>
+#include <sawt/indicators.hpp>
 #include <sawt/rational.hpp>
 #include <sawt/refusal.hpp>
 
@@ -31,26 +32,6 @@ using plan_fields = std::map<std::string, plan_field, std::less<>>;
 
 std::optional<refusal> check_plan_command(const act& command, const plan_fields& fields);
 void apply_plan_command(const act& command, entry_number entry, plan_fields& fields);
-
-struct indicator_reading {
-    std::string month;  // "2028-03"
-    rational value;
-};
-
-// The id of a project's indicator that is named by the working group's answer unless the organisers rename it.
-inline constexpr std::string_view first_indicator_id = "0";
-
-// Its dates are years or months. A milestone has a target date and no numbers.
-struct plan_indicator {
-    std::string id;
-    std::string name{}, unit{}, source{}, baseline_date{}, target_date{};
-    std::optional<rational> baseline{}, target{};
-    std::vector<indicator_reading> readings{};  // oldest first
-    bool is_baseline_withheld = false;          // from the public, because it could reveal a participant's answer
-
-    // How far the latest reading has come from the baseline (0) to the target (1), whichever is higher.
-    std::optional<rational> progress() const;
-};
 
 struct funding_source {
     std::string id;

@@ -12,6 +12,7 @@
 #include <sawt/detail/first_entries.hpp>
 #include <sawt/detail/kept_ballots.hpp>
 #include <sawt/detail/known_readings.hpp>
+#include <sawt/detail/plan_register.hpp>
 #include <sawt/merkle_tree.hpp>
 #include <sawt/projects.hpp>
 #include <sawt/questions.hpp>
@@ -341,7 +342,17 @@ public:
 
     const question_board& questions() const { return questions_; }
 
-    const plan_fields& plan_content() const { return plan_content_; }
+    // The history of the plan, which plan_at (plan.hpp) reads. Versions and reports are in order of number.
+    const plan_register& plan_history() const { return register_; }
+    const std::vector<approved_version>& plan_versions() const { return register_.versions; }
+    const std::vector<issued_report>& plan_reports() const { return register_.reports; }
+
+    // The latest values of the register, as the command `plan` names them.
+    const plan_fields& plan_content() const { return register_.released_fields; }
+
+    // For the documents of an earlier version: hides what `later` has hidden, and adds its translations. `later` must
+    // be a later state of the same log. Apply no entries afterwards.
+    void take_later_wording(const workshop& later);
 
     // Whether only holders of voting cards may vote.
     bool has_cards() const { return plan_.rules.cards; }
@@ -477,7 +488,7 @@ private:
     std::map<std::string, std::uint64_t, std::less<>> tablet_voters_;
     group_order order_;
     question_board questions_;
-    plan_fields plan_content_;
+    plan_register register_;
     card_registry cards_;
     std::uint64_t lost_cards_ = 0;
     bool locked_ = false;

@@ -104,6 +104,8 @@ std::vector<route> api::route_table() {
         {post, workshop + "projects", editor, &api::update_project},
         {get, workshop + "strategy", reader, &api::get_strategy},
         {post, workshop + "strategy", editor, &api::update_strategy},
+        {get, workshop + "register", reader, &api::get_register},
+        {post, workshop + "register", editor, &api::update_register},
         {get, workshop + "revealed", reader, &api::revealed_results},
         {get, workshop + "watch-links", editor, &api::list_watch_links},
         {post, workshop + "watch-links", editor, &api::add_watch_link},

@@ -1,6 +1,11 @@
 // The routes of the projects page and the Plan mode, and a viewer's results.
 #include "server/api/api.hpp"
 
+#include "server/core/register_view.hpp"
+#include "server/platform/clock.hpp"
+#include "server/record/counting/exact_cost.hpp"
+#include "server/record/plan/dates.hpp"
+
 #include <sawt/canonical.hpp>
 
 #include <nlohmann/json.hpp>
@@ -65,6 +70,19 @@ core::message command_in(const net::request& asked, const char* name) {
     return core::read_message(body->dump());
 }
 
+// The system's calendar, as in downloads.
+utc_seconds calendar_time() {
+    return std::chrono::floor<std::chrono::seconds>(std::chrono::system_clock::now().time_since_epoch()).count();
+}
+
+// 0 if the query has none. What is not a positive number becomes one that no plan has.
+std::uint32_t plan_number_in(const net::request& asked, const char* name) {
+    constexpr std::uint32_t unknown = std::numeric_limits<std::uint32_t>::max();
+    const auto given = net::query_value(asked.query, name);
+    const std::uint64_t number = exact_cost(given.value_or("")).value_or(0);
+    return given && (number == 0 || number > unknown) ? unknown : static_cast<std::uint32_t>(number);
+}
+
 }  // namespace
 
 // Of one workshop if the path names it. Otherwise of all that the caller may see, without rehearsals.
@@ -115,6 +133,36 @@ void api::update_strategy(const net::request& asked, room_host* host, const answ
     if (const auto* wrong = std::get_if<core::bad_message>(&says))
         return done(error(400, "bad-message", asked, wrong->problem));
     answer_command(asked, *host, std::get<core::act_request>(std::move(says)).what, done);
+}
+
+void api::get_register(const net::request& asked, room_host* host, const answer& done) {
+    const auto caller = caller_of(asked);
+    const bool is_viewer = !caller || caller->role == workspaces::access_role::viewer;
+    const auto day = net::query_value(asked.query, "date"), recorded_by = net::query_value(asked.query, "recorded_by");
+    if ((day && !planning::is_day(*day)) || (recorded_by && !planning::is_day(*recorded_by)))
+        return done(error(400, "bad-message", asked, "date must be like 2028-03-15"));
+    const utc_seconds now = calendar_time();
+    const std::int64_t offset = platform::local_offset(now);
+    const plan_query query{day.value_or(""), plan_number_in(asked, "entry"), planning::day_at(now, offset), offset, true,
+        plan_number_in(asked, "version"), plan_number_in(asked, "report")};
+    host->query([asked, done, is_viewer, query, recorded_by](room_queries& room) {
+        const auto reader = is_viewer ? disclosure::audience::watcher : disclosure::audience::organiser;
+        auto view = core::register_view(room.visible_to(reader), query, recorded_by.value_or(""));
+        done(view ? json_response(*std::move(view)) : error(404, "not-found", asked));
+    });
+}
+
+// The same as the `register` command on a socket, but a version or report gets the server's time zone by default.
+void api::update_register(const net::request& asked, room_host* host, const answer& done) {
+    core::message says = command_in(asked, "register");
+    if (const auto* wrong = std::get_if<core::bad_message>(&says))
+        return done(error(400, "bad-message", asked, wrong->problem));
+    act command = std::get<core::act_request>(std::move(says)).what;
+    if (auto set = nlohmann::json::parse(command.set, nullptr, false); set.contains("approve") || set.contains("issue")) {
+        set.emplace("utc_offset", platform::local_offset(calendar_time()));
+        command.set = canonical(set).value_or("");
+    }
+    answer_command(asked, *host, std::move(command), done);
 }
 
 void api::revealed_results(const net::request& /*asked*/, room_host* host, const answer& done) {

@@ -176,7 +176,7 @@ std::string common_welcome(
     if (is_partial) add_flag(common, "partial", true);
     if (const std::string projects = projects_frames(of); !projects.empty()) add_json(common, "projects", projects);
     if (is_presenter(of.reader()) && stage.view == stage_view::plan)
-        add_json(common, "plan", to_json(of.plan(), false).dump());
+        add_json(common, "plan", projected_plan(of).dump());
     add_json(common, "tallies", tallies + "]");
     return common + "}";
 }
@@ -231,7 +231,7 @@ std::string change_frame(const visible_workshop& of, const applied& did, std::in
 std::string plan_frame(const visible_workshop& of) {
     std::string text = R"({"type":"plan")";
     add_number(text, "entry", of.last_entry());
-    add_json(text, "plan", to_json(of.plan(), false).dump());
+    add_json(text, "plan", projected_plan(of).dump());
     return text + "}";
 }
 

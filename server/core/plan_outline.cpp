@@ -1,6 +1,7 @@
 #include "server/core/plan_outline.hpp"
 
 #include "server/record/counting/exact_json.hpp"
+#include "server/record/results/plan_json.hpp"
 
 #include <sawt/plan.hpp>
 
@@ -15,17 +16,9 @@ namespace outline {
 
 using nlohmann::json;
 
-constexpr std::size_t concerns_max = 5;
-
-json band_json(const cost_band& cost) {
-    json band{{"above", exact_json(cost.above)}};
-    if (cost.upto) band["upto"] = exact_json(*cost.upto);
-    return band;
-}
-
 json funding_json(const funding_status& of) {
     return {{"committed", exact_json(of.committed)}, {"requested", exact_json(of.requested)},
-        {"surplus", exact_json(of.surplus)}, {"needed", band_json(of.needed)}};
+        {"surplus", exact_json(of.surplus)}, {"needed", cost_json(of.needed)}};
 }
 
 void add_progress(json& to, const std::string& target, const plan_details& details) {
@@ -46,24 +39,24 @@ json project_json(const plan_project& one) {
     if (!one.sign.empty()) project["sign"] = answer_json(one, "sign", one.sign);
     if (!one.lead.empty()) project["lead"] = answer_json(one, "lead", one.lead);
     if (!one.by.empty()) project["by"] = one.by;
-    if (one.cost) project["cost"] = band_json(*one.cost);
+    if (one.cost) project["cost"] = cost_json(*one.cost);
     return project;
-}
-
-json concerns_json(const std::vector<option_reasons>& all, const std::string& option) {
-    json concerns = json::array();
-    if (const auto about = std::ranges::find(all, option, &option_reasons::option); about != all.end())
-        for (std::size_t i = 0; i < std::min(about->against.size(), concerns_max); ++i)
-            concerns.push_back(about->against[i].text);
-    return concerns;
 }
 
 }  // namespace outline
 }  // namespace
 
+std::vector<std::string> concerns_about(const std::vector<option_reasons>& all, const std::string& option) {
+    constexpr std::size_t concerns_max = 5;
+    std::vector<std::string> concerns;
+    if (const auto about = std::ranges::find(all, option, &option_reasons::option); about != all.end())
+        for (std::size_t i = 0; i < std::min(about->against.size(), concerns_max); ++i) concerns.push_back(about->against[i].text);
+    return concerns;
+}
+
 std::string plan_outline(const disclosure::visible_workshop& of) {
     using nlohmann::json;
-    const strategy_plan plan = with_content(of.plan(), of.plan_content());
+    const strategy_plan plan = of.plan_with_content();
     json view{{"entry", of.last_entry()}, {"money", plan.money}, {"fields", json::object()},
         {"objectives", json::array()}, {"progress", json::object()},
         {"funding", outline::funding_json(funding_of(plan))},
@@ -78,7 +71,7 @@ std::string plan_outline(const disclosure::visible_workshop& of) {
         for (const auto& [language, text] : of.with_translations({{{"", field.value}}}).by_language)
             if (!language.empty()) view["translations"][field.value][language] = text;
     }
-    if (plan.cost) view["cost"] = outline::band_json(*plan.cost);
+    if (plan.totals.cost) view["cost"] = cost_json(*plan.totals.cost);
     if (plan.vision) view["vision"] = to_json(plan.vision->text);
     outline::add_progress(view["progress"], "strategy", plan.added.goal);
     std::map<std::string, std::vector<option_reasons>> reasons;
@@ -88,7 +81,7 @@ std::string plan_outline(const disclosure::visible_workshop& of) {
         if (!one.annulled.empty()) continue;
         json objective{{"target", content_target(one)}, {"number", std::to_string(at + 1)},
             {"text", to_json(of.with_translations(one.text))}, {"item", one.item}, {"people", one.people},
-            {"ballots", one.ballots}, {"concerns", outline::concerns_json(reasons[one.item], one.option)},
+            {"ballots", one.ballots}, {"concerns", concerns_about(reasons[one.item], one.option)},
             {"projects", json::array()}};
         outline::add_progress(view["progress"], content_target(one), one.details);
         for (const plan_project& project : one.projects) {

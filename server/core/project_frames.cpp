@@ -1,6 +1,7 @@
 #include "server/core/project_frames.hpp"
 
 #include "server/core/frames.hpp"
+#include "server/record/plan/project_list.hpp"
 #include "server/record/state/project_progress.hpp"
 
 #include <nlohmann/json.hpp>
@@ -44,6 +45,22 @@ std::string projects_frames(const visible_workshop& of) {
         if (const std::string one = round.status() == item_status::waiting ? "" : projects_frame(round); !one.empty())
             list.append(list.empty() ? "[" : ",").append(one);
     return list.empty() ? list : list + "]";
+}
+
+json projected_plan(const visible_workshop& of) {
+    const auto view_of = [&](const plan_query& query) {
+        strategy_plan plan = of.plan(query);
+        // What the organisers wrote in Plan is translated by its wording.
+        planning::for_each_project(plan, [&](plan_project& one) {
+            for (const auto& [field, member] : planning::text_answers)
+                for (const auto& [language, text] : of.with_translations(planning::answer_text(one, field)).by_language)
+                    if (!language.empty()) one.translations[std::string(planning::rule_of(field).name)][language] = text;
+        });
+        return to_json(plan, false);
+    };
+    json view = view_of({});
+    if (const stage_look* look = of.projector().look; look != nullptr && look->face == "adopted") view["adopted"] = view_of(of.adopted_query());
+    return view;
 }
 
 std::string table_edits(const disclosure::sheet_edits& edits) {

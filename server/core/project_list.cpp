@@ -1,6 +1,7 @@
 #include "server/core/project_list.hpp"
 
 #include "server/record/counting/exact_json.hpp"
+#include "server/record/results/plan_json.hpp"
 #include "server/record/state/project_progress.hpp"
 
 #include <sawt/plan.hpp>
@@ -28,8 +29,9 @@ json project_row(const disclosure::visible_workshop& of, const plan_project& one
     if (!one.number.empty()) row["number"] = one.number;
     if (!one.by.empty()) row["by"] = one.by;
     if (one.adopted_by) row["adopted_by"] = *one.adopted_by;
-    if (one.cost) row["cost"]["above"] = exact_json(one.cost->above);
-    if (one.cost && one.cost->upto) row["cost"]["upto"] = exact_json(*one.cost->upto);
+    if (one.cost) row["cost"] = cost_json(*one.cost);
+    add_register_members(row, one);
+    if (one.is_overspent()) row["overspent"] = true;
     if (const auto& funding = one.funding; funding && one.is_chosen) {
         row["funding"] = {{"amount", exact_json(funding->amount)}, {"money", funding->money}};
         if (funding->money != money) row["funding"]["in_other_currency"] = true;
@@ -44,13 +46,13 @@ void add_project_rows(
     const local_text text = of.with_translations(objective.text);
     for (const plan_project& one : objective.projects) {
         const auto round = of.find(one.item, one.round);
-        if (one.is_void || one.table.empty() || !round || round->status() != item_status::closed) continue;
+        if (one.is_void || (round && round->status() != item_status::closed && !one.approved)) continue;
         json row = project_row(of, one, money);
         row["objective"] = std::string(text.in(""));
         for (const auto& [lang, words] : text.by_language)
             if (!lang.empty()) row["translations"]["objective"][lang] = words;
         row["selected"] = one.is_planned;
-        if (!round->is_revealed()) row["unrevealed"] = true;
+        if (round && !round->is_revealed()) row["unrevealed"] = true;
         rows.push_back(std::move(row));
     }
 }
@@ -62,7 +64,10 @@ std::string project_list(const disclosure::visible_workshop& of) {
     json rows = json::array();
     for_each_priority(plan, [&](const plan_objective& priority) { add_project_rows(of, priority, plan.money, rows); });
     if (rows.empty()) return {};
-    return json{{"languages", of.heading().languages}, {"money", plan.money}, {"projects", std::move(rows)}}.dump();
+    json list{{"languages", of.heading().languages}, {"money", plan.money}, {"projects", std::move(rows)}};
+    add_register_members(list, plan);
+    if (plan.totals.spent) list["spent"] = exact_json(*plan.totals.spent);
+    return list.dump();
 }
 
 }  // namespace sawt::core

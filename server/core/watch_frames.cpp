@@ -1,5 +1,6 @@
 #include "server/core/watch_frames.hpp"
 
+#include "server/core/project_frames.hpp"
 #include "server/core/question_frames.hpp"
 
 #include <sawt/plan.hpp>
@@ -46,7 +47,7 @@ std::string watch_scene(const visible_workshop& of, const std::string& fixed) {
     json scene{{"workshop", std::move(view)}};
     if (!fixed.empty()) return scene.dump();
     const stage_view shown = of.projector().view;
-    if (shown == stage_view::plan) scene["plan"] = to_json(of.plan(), false);
+    if (shown == stage_view::plan) scene["plan"] = projected_plan(of);
     const bool shows_questions = shown == stage_view::questions || (it && it->content().questions != 0);
     return with_members(scene, {{"questions", shows_questions ? questions_frame(of) : ""}});
 }

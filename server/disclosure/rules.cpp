@@ -1,5 +1,8 @@
 #include "server/disclosure/rules.hpp"
 
+#include "server/disclosure/sensitive_sums.hpp"
+#include "server/record/plan/details.hpp"
+#include "server/record/results/round_filter.hpp"
 #include "server/record/state/answer_limits.hpp"
 #include "server/record/state/command_refusal.hpp"
 
@@ -51,7 +54,22 @@ bool sees_own_history(const workshop& state, audience who) {
 }
 
 bool sees_plan_content(const workshop& state, audience who) {
-    return is_staff(who) || strategy_details_of(state.plan_content()).is_published;
+    return is_staff(who) || planning::is_published(state.plan_history());
+}
+
+void remove_unpublished_reasons(strategy_plan& plan) {
+    for (plan_difference& one : plan.revisions)
+        for (plan_cause& cause : one.causes) cause.reason.clear();
+    if (plan.version && plan.version->withdrawn) plan.version->withdrawn->reason.clear();
+    plan.period.reset();
+}
+
+strategy_plan exported_plan(const workshop& state, audience reader, const plan_query& query) {
+    const bool has_content = sees_plan_content(state, reader);
+    strategy_plan plan = plan_at(state, query, {}, has_content);
+    if (!has_content) remove_unpublished_reasons(plan);
+    withhold_sensitive_baselines(state, plan, reader);
+    return plan;
 }
 
 bool lists_receipt_codes(const item& vote) {

@@ -4,6 +4,7 @@
 
 #include "server/disclosure/audience.hpp"
 
+#include <sawt/plan.hpp>
 #include <sawt/workshop.hpp>
 
 #include <optional>
@@ -22,6 +23,12 @@ bool sees_own_history(const workshop& state, audience who);
 
 // Whether the plan comes with what the organisers added to it.
 bool sees_plan_content(const workshop& state, audience who);
+
+// A changed cost or deadline is public. The reason for it is not, until the organisers publish what they added.
+void remove_unpublished_reasons(strategy_plan& plan);
+
+// The plan in a download for this reader. It uses all results, revealed or not.
+strategy_plan exported_plan(const workshop& state, audience reader, const plan_query& query);
 
 // Whether the vote log gives each secret ballot's receipt code. It does not where the answer describes the voter.
 bool lists_receipt_codes(const item& vote);

@@ -1,5 +1,7 @@
 #include "server/disclosure/sensitive_sums.hpp"
 
+#include "server/record/plan/differences.hpp"
+
 #include <sawt/content.hpp>
 
 #include <nlohmann/json.hpp>
@@ -35,6 +37,15 @@ bool is_close_to_total(const rational& baseline, const rational& total) {
     return is_within(1, 10) || is_within(1000, 2) || is_within(1'000'000, 2);
 }
 
+// The distance covered would give the baseline too.
+void remove_baseline(plan_indicator& one) {
+    one.baseline.reset();
+    one.assessment.progress.reset();
+    if (!one.approved) return;
+    one.approved->baseline.reset();
+    one.approved->assessment.progress.reset();
+}
+
 }  // namespace
 
 bool has_sensitive_sums(const item& vote, const round_result& shown) {
@@ -53,18 +64,21 @@ round_result without_sensitive_sums(const item& vote, round_result shown) {
 
 void withhold_sensitive_baselines(const workshop& state, strategy_plan& plan, audience reader) {
     const std::vector<rational> totals = sensitive_totals(state);
-    const auto withhold = [&](plan_details& details) {
-        for (plan_indicator& one : details.indicators) {
-            one.is_baseline_withheld = std::any_of(totals.begin(), totals.end(),
-                [&](const rational& total) { return one.baseline && is_close_to_total(*one.baseline, total); });
-            if (one.is_baseline_withheld && !is_staff(reader)) one.baseline.reset();
-        }
+    const auto is_sensitive = [&](const std::optional<rational>& baseline) {
+        return baseline && std::any_of(totals.begin(), totals.end(), [&](const rational& total) { return is_close_to_total(*baseline, total); });
     };
-    withhold(plan.added.goal);
-    for_each_priority(plan, [&](plan_objective& objective) {
-        withhold(objective.details);
-        for (plan_project& project : objective.projects) withhold(project.details);
+    planning::for_each_subject(plan, [&](const std::string&, plan_details& details) {
+        for (plan_indicator& one : details.indicators) {
+            one.is_baseline_withheld = is_sensitive(one.baseline) || (one.approved && is_sensitive(one.approved->baseline));
+            if (one.is_baseline_withheld && !is_staff(reader)) remove_baseline(one);
+        }
     });
+    if (is_staff(reader)) return;
+    const auto reveals = [&](const plan_difference& one) {
+        return one.is == plan_difference::kind::baseline && (is_sensitive(one.before.number) || is_sensitive(one.after.number));
+    };
+    std::erase_if(plan.revisions, reveals);
+    if (plan.period) std::erase_if(plan.period->corrections, reveals);
 }
 
 }  // namespace sawt::disclosure

@@ -1,6 +1,7 @@
 #include "server/disclosure/visible_round.hpp"
 
 #include "server/disclosure/rules.hpp"
+#include "server/record/plan/released_commands.hpp"
 
 #include <sawt/content.hpp>
 
@@ -156,7 +157,7 @@ std::vector<std::vector<std::string_view>> visible_round::merged_ideas() const {
 
 std::optional<project_records> visible_round::projects() const {
     if (!is_staff(who_) || !is_by_tables(item_->plan)) return std::nullopt;
-    return project_records{written_projects(*round_), round_->edits};
+    return project_records{written_projects(*round_), planning::edits_with_updates(*state_, *item_, *round_)};
 }
 
 }  // namespace sawt::disclosure

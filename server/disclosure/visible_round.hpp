@@ -55,7 +55,7 @@ struct visible_tally {
 // The working groups' own words and all edits, hidden text included.
 struct project_records {
     std::map<std::string, project_answers> written;
-    const project_edits& edits;
+    project_edits edits;
 };
 
 class visible_round {

@@ -61,6 +61,18 @@ void remove_private_details(strategy_plan& plan) {
     });
 }
 
+bool reads_register(audience who) { return is_staff(who) || who == audience::watcher; }
+
+strategy_plan plan_from_known_results(const workshop& state, audience who, const plan_query& query, bool has_content) {
+    if (is_staff(who)) return plan_at(state, query, {}, has_content);
+    const auto is_known = [&](const item_state& it, const vote_round& round) {
+        return sees_results(who, it, round) && !(is_frozen(state, it, round) && !state.frozen()->closed);
+    };
+    strategy_plan plan = plan_at(state, query, is_known, has_content);
+    remove_private_details(plan);
+    return plan;
+}
+
 }  // namespace
 
 entry_number visible_workshop::last_exported_entry() const { return disclosure::last_exported_entry(*state_); }
@@ -181,23 +193,24 @@ std::optional<std::uint64_t> visible_workshop::pending_questions() const {
         all.begin(), all.end(), [](const question& one) { return one.state == question_state::pending; });
 }
 
-strategy_plan visible_workshop::plan() const {
-    strategy_plan plan = plan_of(*state_, [this](const item_state& it, const vote_round& round) {
-        const bool is_held_back = !is_staff(who_) && is_frozen(*state_, it, round) && !state_->frozen()->closed;
-        return sees_results(who_, it, round) && !is_held_back;
-    });
-    if (!is_staff(who_)) remove_private_details(plan);
-    const plan_fields& fields = state_->plan_content();
-    if (!sees_plan_content(*state_, who_)) return plan;
-    plan = with_content(std::move(plan), fields);
-    if (!is_staff(who_)) withhold_sensitive_baselines(*state_, plan, who_);
+strategy_plan visible_workshop::plan(const plan_query& query) const {
+    const bool has_content = sees_plan_content(*state_, who_);
+    strategy_plan plan = plan_from_known_results(*state_, who_, query, has_content);
+    if (!has_content) remove_unpublished_reasons(plan);
+    if (has_content && !is_staff(who_)) withhold_sensitive_baselines(*state_, plan, who_);
     return plan;
 }
 
-const plan_fields& visible_workshop::plan_content() const {
-    static const plan_fields none;
-    return is_staff(who_) || who_ == audience::watcher ? state_->plan_content() : none;
+strategy_plan visible_workshop::plan_with_content(const plan_query& query) const {
+    return reads_register(who_) ? plan_from_known_results(*state_, who_, query, true) : plan(query);
 }
+
+const plan_register& visible_workshop::plan_history() const {
+    static const plan_register none{};
+    return reads_register(who_) ? state_->plan_history() : none;
+}
+
+const plan_fields& visible_workshop::plan_content() const { return plan_history().released_fields; }
 
 std::vector<option_reasons> visible_workshop::reasons_about(std::string_view vote) const {
     return sawt::reasons_about(*state_, vote, !is_staff(who_));

@@ -8,10 +8,10 @@
 #include "server/disclosure/presence.hpp"
 #include "server/disclosure/visible_item.hpp"
 
+#include <sawt/plan.hpp>
 #include <sawt/participation.hpp>
 
 namespace sawt {
-struct strategy_plan;
 }
 
 namespace sawt::disclosure {
@@ -135,7 +135,13 @@ public:
 
     // The action plan, built only from results that the reader may see. Only staff get names and replaced wordings.
     // Others get what the organisers added only once it is published.
-    strategy_plan plan() const;
+    strategy_plan plan(const plan_query& query = {}) const;
+    plan_query adopted_query() const { return adopted_plan_query(*state_); }
+
+    // The same with what the organisers added, published or not, and the register itself. These have the readers of
+    // plan_content. Others get the result of plan(), and an empty register.
+    strategy_plan plan_with_content(const plan_query& query = {}) const;
+    const plan_register& plan_history() const;
 
     // What the organisers added, published or not. For staff, and for a workspace's viewers, who read as watchers; it
     // must never go to a watch link.

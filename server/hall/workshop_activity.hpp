@@ -14,7 +14,7 @@ struct workshop_activity {
     utc_seconds last_close_at = 0;  // of those rounds
     bool has_open_vote = false;
     bool has_waiting_vote = false;
-    bool has_group_work = false;  // that has ended, so there may be projects
+    bool has_group_work = false;  // that has ended, or another source of projects
 
     friend bool operator==(const workshop_activity&, const workshop_activity&) = default;
 };

@@ -140,6 +140,7 @@ public:
     void play() {
         while (!chance_.is_over()) step();
         if (hall_.state().last() % 16 == 0) exclude_typing_error();
+        if (hall_.state().last() % 4 == 0) revise_plan();
         for (int i = 0; i < 4; ++i) settle();
         for (const auto& [id, who] : asked_) must(!here_.contains(who), "a message got no answer");
         take_home();
@@ -256,6 +257,22 @@ private:
         settle();
         command({{"do", "close"}, {"item", "size"}});
         command({{"do", "limit"}, {"item", "size"}, {"max", extras_.one_of(std::array{"500", "150", "x"})}});
+    }
+
+    // Approves whatever plan the steps have made, and changes it. It also comes after them.
+    void revise_plan() {
+        for (const char* set :
+            {R"({"changes":[{"subject":"strategy","indicator":"a","field":"target","key":"0","value":"9"}]})",
+                R"({"approve":{"number":1,"body":"Board","date":"2020-01-15"}})",
+                R"({"changes":[{"subject":"project/one/1/a-1","field":"cost","value":"7"}],"reason":"why"})",
+                R"({"move":{"from":"strategy","to":"objective/one/a"}})",
+                R"({"issue":{"number":1,"from":"2020-01-15","to":"2020-06-30"}})"}) {
+            say(socket_of(0),
+                {{"type", "act"}, {"id", new_id()}, {"do", "register"}, {"base", hall_.state().last()},
+                    {"set", json::parse(set)}});
+            settle();
+        }
+        extra_step();
     }
 
     // Mostly the client's own.

@@ -24,6 +24,7 @@ const LAYERS = [
   [
     'server/record/state',
     'server/record/results',
+    'server/record/plan',
     'server/record/proof',
     'server/record/explain',
     'include/sawt',

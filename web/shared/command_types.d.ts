@@ -45,6 +45,7 @@ interface CommandMembers {
   role: 'item' | 'role' | 'option';
   plan: 'base' | 'set';
   limit: 'item' | 'round' | 'min' | 'max';
+  register: 'base' | 'set';
 }
 
 export type CommandName = keyof CommandMembers;

@@ -14,7 +14,6 @@
 
 #include <algorithm>
 #include <set>
-#include <limits>
 
 namespace sawt {
 
@@ -98,28 +97,6 @@ bool has_no_voter(const item_state& it) {
         std::none_of(rounds.begin(), rounds.end(), [](const vote_round& one) { return one.has_ballots(); });
 }
 
-void add_cost(std::optional<cost_band>& total, const cost_band& cost) {
-    if (!total) total = cost_band{0, rational(0)};
-    total->above += cost.above;
-    total->upto = total->upto && cost.upto ? std::optional<rational>(*total->upto + *cost.upto) : std::nullopt;
-}
-
-void add_totals(strategy_plan& plan) {
-    for (const plan_objective& objective : plan.objectives)
-        for (const plan_project& one : objective.projects) {
-            if (!one.is_planned) continue;
-            const bool is_dropped = one.status() == project_status::dropped;
-            if (is_dropped) ++plan.dropped_projects;
-            ++(one.cost ? plan.projects_with_cost : plan.projects_without_cost);
-            if (one.cost) add_cost(plan.cost, *one.cost);
-            if (one.cost && !is_dropped) add_cost(plan.remaining_cost, *one.cost);
-        }
-    if (plan.dropped_projects == 0)
-        plan.remaining_cost.reset();
-    else if (plan.cost && !plan.remaining_cost)
-        plan.remaining_cost = cost_band{0, rational(0)};
-}
-
 class planner {
 public:
     planner(const workshop& of, const round_filter& admits)
@@ -137,15 +114,10 @@ public:
         for_each_priority(plan_, [&](plan_objective& priority) {
             plan_.expects_projects = plan_.expects_projects || !priority.projects.empty();
             chosen_first(priority.projects);
-            for (const plan_project& one : priority.projects)
-                plan_.is_tracked = plan_.is_tracked || (!one.is_void && !one.timeline.empty());
         });
-        number_projects();
         mark_planned();
         add_budgets();
-        add_totals(plan_);
         add_notices();
-        add_loose_projects();
         for (const held_vote& vote : votes) {
             for (const option& one : vote.it->plan.options) add_if_undecided(vote, one);
             if (decides(vote.it->plan)) add_contradictions(vote);
@@ -153,6 +125,7 @@ public:
         for (const auto& it : of_.items())
             if (has_no_voter(*it)) leave(plan_loose_end::kind::no_ballots, it->plan.title);
         add_unanswered();
+        plan_.attendance = attendance_of(of_);
         return std::move(plan_);
     }
 
@@ -192,11 +165,6 @@ private:
     }
 
     void leave(plan_loose_end::kind is, local_text text) { plan_.open.push_back({is, std::move(text)}); }
-    static local_text name_of(const plan_project& one) {
-        for (const std::string* name : {&one.what, &one.step, &one.number})
-            if (!name->empty()) return {{{"", *name}}};
-        return {{{"", one.id}}};
-    }
 
     void add_objective(const held_vote& vote, const std::string& id) {
         const auto& ids = vote.it->plan.option_ids;
@@ -260,7 +228,7 @@ private:
             const bool is_objective = !needs_adoption || !annulled.empty() || has_chosen;
             if (!is_objective && table.projects.empty()) continue;
             if (!is_objective)
-                for (const plan_project& one : table.projects) leave(plan_loose_end::kind::no_objective, name_of(one));
+                for (const plan_project& one : table.projects) leave(plan_loose_end::kind::no_objective, project_name(one));
             auto& all = is_objective ? plan_.objectives : plan_.not_adopted;
             auto same = std::find_if(
                 all.begin(), all.end(), [&](const plan_objective& one) { return one.text == table.theme->text; });
@@ -307,14 +275,6 @@ private:
                 if (!project.is_void) visit(project);
     }
 
-    void number_projects() {
-        for (std::size_t objective = 0; objective < plan_.objectives.size(); ++objective) {
-            std::size_t count = 0;
-            for (plan_project& one : plan_.objectives[objective].projects)
-                if (!one.is_void) one.number = std::to_string(objective + 1) + "." + std::to_string(++count);
-        }
-    }
-
     void add_budget(const item_state& it) {
         const auto vote = held(of_, it, admits_);
         if (!vote || vote->decided.options.empty()) return;
@@ -353,23 +313,6 @@ private:
             if (auto notices = notices_of(of_, *it, *round, notice_audience::room); !notices.empty())
                 plan_.notices.push_back({it->plan.id, it->plan.title, std::move(notices)});
         }
-    }
-
-    bool asks_cost(const plan_project& one) const {
-        return json::parse(of_.find(one.item)->plan.params).contains("costs");
-    }
-
-    void add_loose_projects() {
-        using kind = plan_loose_end::kind;
-        if (!plan_.expects_projects) return;
-        for (const plan_objective& objective : plan_.objectives)
-            if (objective.projects.empty() && objective.annulled.empty()) leave(kind::no_project, objective.text);
-        each_project([&](const plan_project& one) {
-            if (!one.is_planned || one.table.empty()) return;
-            if (one.lead.empty()) leave(kind::no_lead, name_of(one));
-            if (one.by.empty()) leave(kind::no_date, name_of(one));
-            if (!one.cost && asks_cost(one)) leave(kind::no_cost, name_of(one));
-        });
     }
 
     void add_if_undecided(const held_vote& vote, const option& one) {
@@ -428,26 +371,6 @@ bool is_overdue(const plan_project& project, std::string_view today) {
     return is_expected && !project.is_void && !project.by.empty() && project.by < today.substr(0, project.by.size());
 }
 
-strategy_plan plan_of(const workshop& of, const round_filter& admits) { return planner(of, admits).make(); }
-
-strategy_plan plan_of(const workshop& of) { return with_content(plan_of(of, {}), of.plan_content()); }
-
-strategy_plan without_progress(strategy_plan plan) {
-    plan = as_of(std::move(plan), "", std::numeric_limits<utc_seconds>::max());
-    plan.is_tracked = false;
-    plan.dropped_projects = 0;
-    plan.remaining_cost.reset();
-    for_each_priority(plan, [](plan_objective& priority) {
-        for (plan_project& one : priority.projects) {
-            one.timeline.clear();
-            if (!one.adopted_by) continue;
-            one.by = *one.adopted_by;
-            one.adopted_by.reset();
-            if (const auto own = one.original.find("by"); own != one.original.end() && own->second == one.by)
-                one.original.erase(own);
-        }
-    });
-    return plan;
-}
+strategy_plan room_plan_of(const workshop& of, const round_filter& admits) { return planner(of, admits).make(); }
 
 }  // namespace sawt

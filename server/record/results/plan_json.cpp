@@ -1,5 +1,5 @@
 // The plan as pages draw it.
-#include <sawt/plan.hpp>
+#include "server/record/results/plan_json.hpp"
 
 #include "server/record/counting/exact_json.hpp"
 #include "server/record/state/project_progress.hpp"
@@ -20,23 +20,18 @@ std::string_view name_of(plan_loose_end::kind is) {
     return names[static_cast<std::size_t>(is)];
 }
 
-json band_json(const cost_band& cost) {
-    json band{{"above", exact_json(cost.above)}};
-    if (cost.upto) band["upto"] = exact_json(*cost.upto);
-    return band;
-}
-
 json project_json(const plan_project& one, bool with_names) {
     json project{{"item", one.item}, {"id", one.id}, {"table", one.table}};
     for (const auto& [name, text] : {std::pair{"what", &one.what}, {"lead", &one.lead}, {"with", &one.with},
              {"step", &one.step}, {"by", &one.by}, {"sign", &one.sign}})
         if (!text->empty()) project[name] = *text;
     if (!one.number.empty()) project["number"] = one.number;
-    if (one.cost) project["cost"] = band_json(*one.cost);
+    if (one.cost) project["cost"] = cost_json(*one.cost);
     if (!one.translations.empty()) project["translations"] = one.translations;
     if (!one.timeline.empty())
         project.update({{"status", to_text(one.status())}, {"timeline", timeline_json(one.timeline)}});
     if (one.adopted_by) project["adopted_by"] = *one.adopted_by;
+    add_register_members(project, one);
     if (one.is_void) project["void"] = true;
     if (one.is_chosen) project["chosen"] = true;
     if (one.is_planned) project["planned"] = true;
@@ -63,6 +58,7 @@ json runoff_json(const plan_runoff& runoff) {
 json objective_json(const strategy_plan& plan, const plan_objective& one, bool with_names) {
     json objective{{"option", one.option}, {"text", to_json(one.text)}, {"projects", json::array()}};
     if (!one.annulled.empty()) objective["void"] = to_json(one.annulled);
+    if (one.is_dropped_by_room) objective["dropped_by_room"] = true;
     if (one.share) objective["share"] = exact_json(*one.share);
     if (one.share) objective["percent"] = one.percent.whole + (one.percent.part.empty() ? "" : "." + one.percent.part);
     if (!one.item.empty() && one.item != plan.item)
@@ -79,16 +75,39 @@ json objective_json(const strategy_plan& plan, const plan_objective& one, bool w
 
 }  // namespace
 
+json cost_json(const cost_band& cost) {
+    json band{{"above", exact_json(cost.above)}};
+    if (cost.upto) band["upto"] = exact_json(*cost.upto);
+    return band;
+}
+
+void add_register_members(json& to, const plan_project& project) {
+    to["subject"] = project.subject;
+    if (project.origin != project_origin::working_group) to["origin"] = to_text(project.origin);
+    if (project.is_taken_up) to["taken_up"] = true;
+    if (!project.changed_answers.empty()) to["changed"] = project.changed_answers;
+    if (!project.approved) return;
+    to["approved"]["by"] = project.approved->by;
+    if (project.approved->cost) to["approved"]["cost"] = cost_json(*project.approved->cost);
+}
+
+void add_register_members(json& to, const strategy_plan& plan) {
+    if (plan.version) to["version"] = {{"number", plan.version->number}, {"date", plan.version->date}};
+    if (plan.totals.cost) to["current_cost"] = cost_json(*plan.totals.cost);
+    if (plan.totals.approved_cost) to["approved_cost"] = cost_json(*plan.totals.approved_cost);
+}
+
 json to_json(const strategy_plan& plan, bool with_names) {
     json told{
         {"ballots", plan.ballots}, {"voters", plan.voters}, {"objectives", json::array()}, {"open", json::array()}};
     if (!plan.item.empty()) told.update({{"item", plan.item}, {"round", plan.round}, {"check", plan.check}});
     if (plan.vision) told["vision"] = to_json(plan.vision->text);
     if (!plan.money.empty()) told["money"] = plan.money;
-    if (plan.cost) told["cost"] = band_json(*plan.cost);
+    if (plan.cost) told["cost"] = cost_json(*plan.cost);
     if (plan.projects_without_cost > 0) told["uncosted"] = plan.projects_without_cost;
     if (plan.dropped_projects > 0) told["dropped"] = plan.dropped_projects;
-    if (plan.remaining_cost) told["remaining_cost"] = band_json(*plan.remaining_cost);
+    if (plan.remaining_cost) told["remaining_cost"] = cost_json(*plan.remaining_cost);
+    add_register_members(told, plan);
     told["covers"] = plan.has_chosen ? "chosen" : "all";
     if (plan.counts_points) told["points"] = true;
     if (plan.is_weighted) told["weighted"] = true;

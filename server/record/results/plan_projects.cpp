@@ -66,6 +66,8 @@ public:
         return projects;
     }
 
+    position_subjects subjects(const vote_round& round, const std::string& id) { return match(round, id).subjects; }
+
 private:
     // An option that was made from a project directly.
     struct ballot_option {
@@ -97,44 +99,85 @@ private:
         return found;
     }
 
-    void collect(std::vector<plan_project>& into, const vote_round& round, const std::string& id, bool is_current) {
-        const project_answers& written = written_[round.number - 1][id];
-        const project_answers shown = shown_answers(round, id, written);
-        const auto edit = round.edits.find(id);
-        const bool is_edited = edit != round.edits.end();
-        const bool is_retitled =
-            is_edited && (edit->second.title_entry != 0 || edit->second.hidden_answers.contains("what"));
+    // The options that were made from a position: from the project that is there now, and from one that it replaced.
+    struct matched_options {
         std::vector<ballot_option> same, replaced;
+        position_subjects subjects;
+        bool is_retitled = false;
+    };
+
+    matched_options match(const vote_round& round, const std::string& id) {
+        const project_answers shown = shown_answers(round, id, written_[round.number - 1][id]);
+        const auto edit = round.edits.find(id);
+        matched_options found;
+        found.is_retitled =
+            edit != round.edits.end() && (edit->second.title_entry != 0 || edit->second.hidden_answers.contains("what"));
         const auto stated_id = stated_project_id(round, id);
         for (const ballot_option& one : options_from(round, id)) {
             const bool is_same = stated_id ? stated_id == one.carried->id && !shown.empty()
-                                           : is_retitled || legacy::is_same_project(one.carried->answers, shown);
-            (is_same ? same : replaced).push_back(one);
+                                           : found.is_retitled || legacy::is_same_project(one.carried->answers, shown);
+            (is_same ? found.same : found.replaced).push_back(one);
         }
+        const auto subject = [&](std::uint64_t own_id) {
+            return "project/" + carried_key({it_.plan.id, round.number, {}}, id) + (own_id == 1 ? "" : "_" + std::to_string(own_id));
+        };
+        found.subjects.current = subject(stated_id.value_or(found.replaced.empty() || shown.empty() ? 1 : 0));
+        found.subjects.voted_on = found.replaced.empty() ? found.subjects.current : subject(found.replaced.front().carried->id);
+        return found;
+    }
+
+    void collect(std::vector<plan_project>& into, const vote_round& round, const std::string& id, bool is_current) {
+        const project_answers& written = written_[round.number - 1][id];
+        const project_answers shown = shown_answers(round, id, written);
+        const auto found = round.edits.find(id);
+        const project_edit unedited, &edit = found == round.edits.end() ? unedited : found->second;
+        const auto [same, replaced, ids, is_retitled] = match(round, id);
+        const auto add = [&](plan_project one, const std::string& subject) {
+            one.subject = subject;
+            one.round = round.number;
+            one.room_cost = one.cost;
+            one.room_by = one.by;
+            one.hidden_answers = edit.hidden_answers;
+            into.push_back(std::move(one));
+        };
         if (!replaced.empty())
-            if (auto voted_on = shown_answers(round, id, replaced.front().carried->answers); !voted_on.empty()) {
-                into.push_back(with_votes(make(id, voted_on), replaced, true));
-                into.back().round = round.number;
-            }
+            if (auto voted_on = shown_answers(round, id, replaced.front().carried->answers); !voted_on.empty())
+                add(with_votes(make(id, voted_on), replaced, true), ids.voted_on);
         if (shown.empty() || (!is_current && same.empty())) return;
         plan_project project = make(id, shown);
         project.translations = shown_translations(round, id, shown);
-        project.round = round.number;
-        project.edit_base = 0;
-        if (is_edited) {
-            project.edit_base = edit->second.entry;
-            project.timeline = edit->second.timeline;
-            project.spent = edit->second.spent;
-            project.spending = edit->second.spending;
-            if (!edit->second.hidden_answers.contains("by") && edit->second.adopted_by != project.by)
-                project.adopted_by = edit->second.adopted_by;
-            project.original = original_answers(edit->second, written, shown);
-        }
+        project.edit_base = edit.entry;
+        if (!edit.hidden_answers.contains("by") && edit.adopted_by != project.by) project.adopted_by = edit.adopted_by;
+        project.original = original_answers(edit, written, shown);
         project.original_cost = cost_range(it_.plan, answer_to(project.original, "cost"));
-        const bool keeps_title = is_retitled &&
-            (!shown.contains("what") || same.empty() || edit->second.title_entry > same.back().carried->entry);
+        const bool keeps_title =
+            is_retitled && (!shown.contains("what") || same.empty() || edit.title_entry > same.back().carried->entry);
         const bool as_worded = !keeps_title && (same.empty() || !is_respelled(*same.back().carried, project.what));
-        into.push_back(with_votes(std::move(project), same, as_worded));
+        add(with_votes(std::move(project), same, as_worded), ids.current);
+        // Until the vote on projects, a facilitator who fills an empty place is typing a working group's paper.
+        if (!same.empty() || !written.empty())
+            mark_changed_answers(into.back(), edit, same.empty() ? written : same.back().carried->answers);
+        else if (was_voted_on_before(round, edit.title_entry))
+            into.back().origin = project_origin::organisers;
+    }
+
+    bool was_voted_on_before(const vote_round& round, entry_number entry) const {
+        const std::string prefix = carried_key({it_.plan.id, round.number, {}}, "");
+        return std::any_of(votes_.begin(), votes_.end(), [&](const item_state* vote) {
+            const auto carried = vote->carried.lower_bound(prefix);
+            return carried != vote->carried.end() && carried->first.starts_with(prefix) && vote->has_ballots() &&
+                vote->rounds.front().opened < entry;
+        });
+    }
+
+    void mark_changed_answers(plan_project& project, const project_edit& edit, const project_answers& of_room) const {
+        for (const auto& [question, corrected] : edit.corrected) {
+            const std::string before = answer_to(of_room, question.c_str());
+            if (edit.hidden_answers.contains(question) || differs_only_in_spelling(before, corrected)) continue;
+            project.changed_answers.insert(question);
+            if (question == "cost") project.room_cost = cost_range(it_.plan, before);
+            if (question == "by") project.room_by = before;
+        }
     }
 
     // The plan keeps the title that the room voted on, unless the working group only corrected its spelling.
@@ -270,7 +313,9 @@ plan_project budget_project(const workshop& of, const held_vote& vote, std::uint
     project.what = one.text.in(of.plan().languages.empty() ? "" : of.plan().languages.front());
     for (const auto& [language, text] : one.text.by_language)
         if (!language.empty()) project.translations["what"].emplace(language, text);
-    project.cost = cost_band{amount, amount};
+    project.room_cost = project.cost = cost_band{amount, amount};
+    project.subject = content_target(project);
+    project.origin = project_origin::budget_vote;
     project.is_chosen = vote.decided.adopts(one.id);
     project.votes = supporters(vote, place);
     project.funding = plan_amount{project.is_chosen ? amount : rational(0), params.value("money", std::string())};
@@ -278,6 +323,25 @@ plan_project budget_project(const workshop& of, const held_vote& vote, std::uint
 }
 
 }  // namespace
+
+local_text project_name(const plan_project& project) {
+    for (const std::string* name : {&project.what, &project.step, &project.number})
+        if (!name->empty()) return {{{"", *name}}};
+    return {{{"", project.id}}};
+}
+
+position_subjects subjects_at(const workshop& of, const item_state& it, const vote_round& round, const std::string& position) {
+    return project_collector(of, it, {}).subjects(round, position);
+}
+
+std::map<std::string, std::string> current_subjects(const workshop& of, const item_state& it, const vote_round& round) {
+    const round_filter admits_all;
+    project_collector collector(of, it, admits_all);
+    std::map<std::string, std::string> all;
+    for (const std::string& table : it.plan.option_ids)
+        for (const char* place : {"-1", "-2", "-3"}) all[table + place] = collector.subjects(round, table + place).current;
+    return all;
+}
 
 std::vector<working_table> budget_projects(const workshop& of, const round_filter& admits) {
     std::vector<working_table> all;

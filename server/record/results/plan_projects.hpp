@@ -31,6 +31,19 @@ bool grew_from(const workshop& of, const option& one, std::string_view item, std
 // How many people supported an option; 0 for ranks and ratings, which do not say so.
 std::uint64_t supporters(const held_vote& vote, std::uint32_t option);
 
+// Its title, or whatever else identifies it.
+local_text project_name(const plan_project& project);
+
+// The ids in the register of the projects at a position such as "3-1". They differ if the working group replaced its
+// project after a vote on it.
+struct position_subjects {
+    std::string current, voted_on;
+};
+position_subjects subjects_at(const workshop& of, const item_state& it, const vote_round& round, const std::string& position);
+
+// The current ones of a whole round, by position.
+std::map<std::string, std::string> current_subjects(const workshop& of, const item_state& it, const vote_round& round);
+
 struct working_table {
     const option* theme = nullptr;
     std::vector<plan_project> projects;

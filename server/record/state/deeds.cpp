@@ -11,7 +11,7 @@ namespace command_table {
 using namespace command_flag;
 using target = command_target;
 
-constexpr std::array<command_properties, 46> rows = {{
+constexpr std::array<command_properties, 47> rows = {{
     {"open", " item round ", deed::open, target::vote, 1, "did_open", pins_round},
     {"close", " item round ", deed::close, target::vote, 1, "did_close", pins_round},
     {"reveal", " item ", deed::reveal, target::vote, 1, "did_reveal", keeps_results},
@@ -60,6 +60,7 @@ constexpr std::array<command_properties, 46> rows = {{
     {"role", " item role option ", deed::role, target::vote, 7, "did_role", resends_tally},
     {"plan", " base set ", deed::plan, target::none, 7, "", keeps_results | prepares | unreported},
     {"limit", " item round min max ", deed::limit, target::vote, 8, "did_limit", pins_round | resends_tally},
+    {"register", " base set ", deed::plan_register, target::none, 8, "", keeps_results | prepares | unreported},
 }};
 
 constexpr bool is_in_enum_order() {

@@ -179,7 +179,7 @@ act read_act(const json& from, deed what) {
     if (from.contains("options")) a.texts = texts_of(from, "options");
     a.count = if_there<std::uint32_t>(from, "count", [&] { return whole_of(from, "count", number_max); });
     a.sealed = from.contains("sealed") && flag_of(from, "sealed");
-    if (what == deed::project || what == deed::plan) {
+    if (what == deed::project || what == deed::plan || what == deed::plan_register) {
         a.base = whole_of(from, "base", std::uint64_t{1} << 53);
         if (from.contains("set")) a.set = canonical_of(from, "set");
         if (from.contains("was")) a.was = canonical_of(from, "was");

@@ -86,7 +86,7 @@ json act_json(const act& a) {
     if (!a.texts.empty()) line["options"] = a.texts;
     if (a.count) line["count"] = *a.count;
     if (a.sealed) line["sealed"] = true;
-    if (a.what == deed::project || a.what == deed::plan) line["base"] = a.base;
+    if (a.what == deed::project || a.what == deed::plan || a.what == deed::plan_register) line["base"] = a.base;
     if (!a.set.empty()) line["set"] = json::parse(a.set);
     if (!a.was.empty()) line["was"] = json::parse(a.was);
     if (a.category) line["category"] = *a.category;

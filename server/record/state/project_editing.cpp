@@ -150,7 +150,7 @@ std::optional<refusal> check_project_edit(const act& command, const item_state& 
     return std::nullopt;
 }
 
-void apply_project_edit(const act& command, entry_number entry, utc_seconds at, item_state& it) {
+void apply_project_edit(const act& command, entry_number entry, item_state& it) {
     vote_round& round = it.rounds[command.round.value_or(it.now().number) - 1];
     const std::string project = command.option.value_or("");
     project_edit& edit = round.edits[project];
@@ -161,7 +161,6 @@ void apply_project_edit(const act& command, entry_number entry, utc_seconds at, 
         edit.adopted_by.reset();
     else if (set.contains("by") && !edit.adopted_by)
         edit.adopted_by = shown_answers(round, project, written_projects(round)[project])["by"];
-    if (sets_progress(set)) apply_progress(edit, set, entry, at);
     for (const auto& [name, value] : set.items()) {
         if (is_project_question(name)) set_answer(edit, name, value);
         if (name != "hidden") continue;

@@ -12,8 +12,8 @@ namespace sawt {
 // Why the command is refused; nothing if it can be applied.
 std::optional<refusal> check_project_edit(const act& command, const item_state& it, const workshop& state);
 
-// The command must have passed check_project_edit.
-void apply_project_edit(const act& command, entry_number entry, utc_seconds at, item_state& it);
+// The command must have passed check_project_edit. Its status, spending and news go to the plan's register instead.
+void apply_project_edit(const act& command, entry_number entry, item_state& it);
 
 // The entry of the newest `project` command on any project of the table, or 0.
 entry_number last_edit_of_table(const vote_round& round, const std::string& table);

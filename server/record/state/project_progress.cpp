@@ -1,6 +1,7 @@
 #include "server/record/state/project_progress.hpp"
 
 #include "server/record/counting/exact_cost.hpp"
+#include "server/record/plan/released_commands.hpp"
 #include "server/record/state/command_refusal.hpp"
 
 #include <sawt/content.hpp>
@@ -80,6 +81,10 @@ bool sets_progress(const nlohmann::json& set) {
     return set.contains("status") || set.contains("news") || set.contains("spent");
 }
 
+bool edits_answers(const nlohmann::json& set) {
+    return set.size() > set.count("status") + set.count("news") + set.count("spent");
+}
+
 std::optional<refusal> check_progress(const workshop& state, const item_state& it, const vote_round& round,
     const std::string& project, const nlohmann::json& set) {
     if (round.status != item_status::closed || it.now().status == item_status::open)
@@ -94,36 +99,8 @@ std::optional<refusal> check_progress(const workshop& state, const item_state& i
     if (set.contains("spent") && !set["spent"].is_null() && !amount_spent(set["spent"]))
         return malformed_command("set.spent must be a string of digits, or null");
     if (!set.contains("news")) return std::nullopt;
-    const auto edit = round.edits.find(project);
-    return check_news(
-        set["news"], edit == round.edits.end() ? std::vector<project_update>{} : edit->second.timeline, state.plan());
-}
-
-void apply_progress(project_edit& edit, const nlohmann::json& set, entry_number entry, utc_seconds at) {
-    if (set.contains("spent")) {
-        edit.spent = amount_spent(set["spent"]);
-        edit.spending.push_back({at, edit.spent});
-    }
-    std::vector<project_update>& timeline = edit.timeline;
-    const auto news = set.find("news");
-    const bool has_new_text = news != set.end() && news->is_string();
-    if (news != set.end() && !has_new_text) {
-        const auto latest = std::prev(latest_news(timeline).base());
-        auto& texts = latest->news.by_language;
-        if (news->is_null()) texts.clear();
-        for (const auto& translation : news->items()) {
-            std::erase_if(texts, [&](const auto& one) { return one.first == translation.key(); });
-            if (has_words(translation.value()))
-                texts.emplace_back(translation.key(), translation.value().get<std::string>());
-        }
-        // Without its news, a step that changed no status says nothing.
-        if (texts.empty() && latest != timeline.begin() && std::prev(latest)->status == latest->status)
-            timeline.erase(latest);
-    }
-    const project_status before = timeline.empty() ? project_status::not_started : timeline.back().status;
-    project_update update{entry, at, set.contains("status") ? status_named(set["status"]).value_or(before) : before};
-    if (has_new_text) update.news.by_language.emplace_back("", news->get<std::string>());
-    if (has_new_text || update.status != before || timeline.empty()) timeline.push_back(std::move(update));
+    const bool is_new = set["news"].is_string();
+    return check_news(set["news"], is_new ? std::vector<project_update>{} : planning::timeline_at_position(state, it, round, project), state.plan());
 }
 
 bool has_progress(const item_state& it) {
@@ -137,6 +114,7 @@ nlohmann::json timeline_json(const std::vector<project_update>& timeline) {
     nlohmann::json list = nlohmann::json::array();
     for (const project_update& one : timeline) {
         nlohmann::json step{{"at", one.at * 1000}, {"status", to_text(one.status)}};
+        if (!one.day.empty()) step["day"] = one.day;
         for (const auto& [code, text] : one.news.by_language)
             (code.empty() ? step["news"] : step["translations"][code]) = text;
         list.push_back(std::move(step));

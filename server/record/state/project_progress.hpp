@@ -10,12 +10,12 @@ namespace sawt {
 // Whether a command's `set` has either member.
 bool sets_progress(const nlohmann::json& set);
 
+// Whether it has any other member.
+bool edits_answers(const nlohmann::json& set);
+
 // The refusal of those members for this project, if any.
 std::optional<refusal> check_progress(const workshop& state, const item_state& it, const vote_round& round,
     const std::string& project, const nlohmann::json& set);
-
-// `set` must have passed check_progress.
-void apply_progress(project_edit& edit, const nlohmann::json& set, entry_number entry, utc_seconds at);
 
 // Whether any project of the vote has a timeline. Project ids are positions, so such a vote takes no more ballots.
 bool has_progress(const item_state& it);

@@ -1,5 +1,6 @@
 #include <sawt/workshop.hpp>
 
+#include "server/record/plan/room_plans.hpp"
 #include "server/record/state/hidden_text.hpp"
 #include "server/record/state/project_editing.hpp"
 
@@ -195,6 +196,7 @@ applied workshop::apply(
         return did;
     }
     answers_.add(once);
+    planning::keep_room_plan(*this, register_, what, at);
     // A command is checked and applied against the texts as logged, so that placeholders change no outcome.
     const auto* command = std::get_if<act>(&what);
     std::optional<std::set<std::string>> restored;

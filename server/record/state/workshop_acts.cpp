@@ -1,4 +1,6 @@
 // What the facilitator's steps do. Which may happen in which state stands in workshop_objections.cpp.
+#include "server/record/plan/register_command.hpp"
+#include "server/record/plan/released_commands.hpp"
 #include "server/record/state/act_reading.hpp"
 #include "server/record/state/answer_limits.hpp"
 #include "server/record/state/project_editing.hpp"
@@ -356,7 +358,7 @@ void workshop::take_deed(const act& done, const moment& at, applied& into) {
         case deed::merge:
         case deed::part: take_stacking(*it, done); break;
         case deed::project:
-            apply_project_edit(done, at.number, at.at, *it);
+            planning::apply_released_project(*this, register_, *it, done, {at.number, at.at});
             if (done.set.find(R"("hidden")") != std::string::npos) touch_what_grew(done.item, into);
             break;
         case deed::hands: take_hands(*it, done, into); break;
@@ -381,10 +383,11 @@ void workshop::take_deed(const act& done, const moment& at, applied& into) {
                     one->added = done.what == deed::add ? at.number : 0;
             break;
         case deed::agenda: take_agenda(done, into); break;
-        case deed::reset: apply_reset(done, at.number, into); break;
+        case deed::reset: apply_reset(done, at.number, into); planning::withdraw_all(register_, {at.number, at.at}); break;
         case deed::update: apply_update(done, *it); break;
         case deed::role: apply_role(done, *it, into); break;
-        case deed::plan: apply_plan_command(done, at.number, plan_content_); break;
+        case deed::plan: planning::apply_released_plan(*this, register_, done, {at.number, at.at}); break;
+        case deed::plan_register: planning::apply_register_command(*this, register_, done, {at.number, at.at}); break;
         case deed::move: take_move(done); break;
         case deed::annul:
         case deed::restore: {

@@ -1,4 +1,6 @@
 // What each of the facilitator's steps may not do in which state.
+#include "server/record/plan/register_command.hpp"
+#include "server/record/plan/released_commands.hpp"
 #include "server/record/state/act_reading.hpp"
 #include "server/record/state/answer_limits.hpp"
 #include "server/record/state/chart_types.hpp"
@@ -431,7 +433,8 @@ std::optional<refusal> workshop::objection_to(const act& done) const {
                 return refusal{reason::bad_agenda, "", problem->path + " " + problem->problem};
             return std::nullopt;
         }
-        case deed::plan: return check_plan_command(done, plan_content_);
+        case deed::plan: return planning::check_released_plan(*this, done);
+        case deed::plan_register: return planning::check_register_command(*this, done);
         case deed::limit: return check_limits(done, *it, plan_.rules.group_limit);
         case deed::role: return check_role_command(done, it->plan);
         case deed::update: return check_update(done, *it, *this);

@@ -1,6 +1,8 @@
 // The command `plan`: which fields exist, and what each may hold.
 #include <sawt/plan_content.hpp>
 
+#include "server/record/plan/dates.hpp"
+#include "server/record/plan/released_commands.hpp"
 #include "server/record/state/command_refusal.hpp"
 
 #include <nlohmann/json.hpp>
@@ -14,7 +16,9 @@ namespace sawt {
 namespace {
 namespace plan_command {
 
-enum class value_type : std::uint8_t { line, sentence, text, month, date, number, amount, flag, status };
+using planning::is_month;
+using planning::split;
+using planning::value_type;
 
 struct field_rule {
     std::string_view targets;  // between spaces
@@ -26,8 +30,8 @@ constexpr std::string_view any = " strategy objective project ", strategy = " st
 
 constexpr std::array<field_rule, 29> rules{{
     {strategy, "vision", value_type::sentence},
-    {strategy, "start", value_type::date},
-    {strategy, "end", value_type::date},
+    {strategy, "start", value_type::period},
+    {strategy, "end", value_type::period},
     {strategy, "background", value_type::text},
     {strategy, "governance", value_type::text},
     {strategy, "language", value_type::line},
@@ -46,42 +50,15 @@ constexpr std::array<field_rule, 29> rules{{
     {any, "indicator/*/unit", value_type::line},
     {any, "indicator/*/source", value_type::line},
     {any, "indicator/*/baseline", value_type::number},
-    {any, "indicator/*/baseline_date", value_type::date},
+    {any, "indicator/*/baseline_date", value_type::period},
     {any, "indicator/*/target", value_type::number},
-    {any, "indicator/*/target_date", value_type::date},
+    {any, "indicator/*/target_date", value_type::period},
     {any, "indicator/*/reading/*", value_type::number},
     {project, "start", value_type::month},
     {project, "funding/*/source", value_type::line},
     {project, "funding/*/amount", value_type::amount},
     {project, "funding/*/status", value_type::status},
 }};
-
-std::vector<std::string_view> split(std::string_view text, char separator) {
-    std::vector<std::string_view> parts;
-    for (std::size_t start = 0, end = 0; end != std::string_view::npos; start = end + 1) {
-        end = text.find(separator, start);
-        parts.push_back(text.substr(start, end - start));
-    }
-    return parts;
-}
-
-bool is_digits(std::string_view text, std::size_t most) {
-    return !text.empty() && text.size() <= most && text.find_first_not_of("0123456789") == std::string_view::npos;
-}
-
-bool is_year(std::string_view text) {
-    return is_digits(text, 4) && text.size() == 4 && text >= "1970" && text < "2200";
-}
-
-bool is_month(std::string_view text) {
-    return text.size() == 7 && is_year(text.substr(0, 4)) && text[4] == '-' && is_digits(text.substr(5), 2) &&
-        text.substr(5) >= "01" && text.substr(5) <= "12";
-}
-
-bool is_amount(std::string_view text) {
-    const auto parts = split(text, '.');
-    return is_digits(parts[0], 12) && (parts.size() == 1 || (parts.size() == 2 && is_digits(parts[1], 2)));
-}
 
 // Null if there is no such field.
 const field_rule* rule_for(std::string_view key) {
@@ -105,32 +82,11 @@ const field_rule* rule_for(std::string_view key) {
     return nullptr;
 }
 
-bool has_form(std::string_view value, value_type type) {
-    switch (type) {
-        case value_type::month: return is_month(value);
-        case value_type::date: return is_month(value) || is_year(value);
-        case value_type::number: return is_amount(value.substr(value.starts_with('-') ? 1 : 0));
-        case value_type::amount: return is_amount(value);
-        case value_type::flag: return value == "on" || value == "off";
-        case value_type::status: return value == "committed" || value == "requested";
-        case value_type::line:
-        case value_type::sentence:
-        case value_type::text: break;
-    }
-    return std::none_of(value.begin(), value.end(),
-        [&](char c) { return static_cast<unsigned char>(c) < 0x20 && (c != '\n' || type != value_type::text); });
-}
-
-std::size_t characters_in(std::string_view text) {
-    return static_cast<std::size_t>(std::count_if(text.begin(), text.end(), [](char c) { return (c & 0xC0) != 0x80; }));
-}
-
-bool is_too_long(std::string_view value, value_type type) {
-    if (type != value_type::text)
-        return characters_in(value) > (type == value_type::sentence ? plan_sentence_max : plan_line_max);
-    const auto lines = split(value, '\n');
-    return characters_in(value) > plan_text_max ||
-        std::any_of(lines.begin(), lines.end(), [](auto line) { return characters_in(line) > plan_paragraph_max; });
+// Here a number has at most two decimals, and a status is that of a source of funding.
+bool has_released_form(std::string_view value, value_type type) {
+    if (type == value_type::status) return value == "committed" || value == "requested";
+    if (type == value_type::number) return has_released_form(value.substr(value.starts_with('-') ? 1 : 0), value_type::amount);
+    return planning::read_value(value, type).has_value();
 }
 
 // Whether the command would give the target of this key more indicators or sources than it may have.
@@ -150,6 +106,8 @@ bool has_too_many_rows(const std::string& key, const nlohmann::json& set, const 
 }  // namespace plan_command
 }  // namespace
 
+bool planning::is_released_key(std::string_view key) { return plan_command::rule_for(key) != nullptr; }
+
 std::optional<refusal> check_plan_command(const act& command, const plan_fields& fields) {
     const auto set = nlohmann::json::parse(command.set, nullptr, false);
     if (!set.is_object() || set.empty()) return malformed_command("plan needs set, with at least one field");
@@ -159,9 +117,9 @@ std::optional<refusal> check_plan_command(const act& command, const plan_fields&
         if (rule == nullptr || !given.is_string())
             return malformed_command("set must have only fields of the plan, each with a string");
         const auto& value = given.get_ref<const std::string&>();
-        if (!value.empty() && !plan_command::has_form(value, rule->type))
+        if (!value.empty() && !plan_command::has_released_form(value, rule->type))
             return malformed_command("set must give each field a value of its type");
-        if (plan_command::is_too_long(value, rule->type))
+        if (planning::is_too_long(value, rule->type))
             return refuse_command("plan-text-too-long", "a text is longer than its field allows");
         const auto old = fields.find(key);
         if (old != fields.end() && old->second.entry > command.base && old->second.value != value)

@@ -1,0 +1,43 @@
+// A plan's approved versions and issued reports. Each is a position in the log from which plan_at (plan.hpp) gives its
+// content again. Pure values; safe on any thread.
+#pragma once
+
+#include <sawt/text.hpp>
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+namespace sawt {
+
+struct plan_withdrawal {
+    entry_number entry = 0;
+    utc_seconds at = 0;
+    std::string reason{};
+};
+
+// What versions and reports have in common. A withdrawn one keeps its number.
+struct plan_issue {
+    std::uint32_t number = 0;  // from 1
+    entry_number entry = 0;    // it has the plan as of this entry
+    std::string check{};       // the log's check code at `entry`
+    entry_number recorded_entry = 0;
+    utc_seconds recorded_at = 0;
+    std::int64_t utc_offset = 0;  // in seconds, of whoever recorded it
+    std::optional<plan_withdrawal> withdrawn{};
+
+    bool is_valid_at(entry_number last) const {
+        return recorded_entry <= last && (!withdrawn || withdrawn->entry > last);
+    }
+};
+
+struct approved_version : plan_issue {
+    std::string body{};  // that approved it
+    std::string date{};  // "2027-01-15"
+};
+
+struct issued_report : plan_issue {
+    std::string from{}, to{};  // the first and last day of its period
+};
+
+}  // namespace sawt

@@ -1,0 +1,228 @@
+#include "server/record/plan/differences.hpp"
+
+#include "server/record/plan/project_list.hpp"
+
+#include <algorithm>
+
+namespace sawt {
+
+std::string_view to_text(plan_difference::kind is) {
+    constexpr std::array<std::string_view, 15> names = {"objective-added", "objective-dropped", "project-added", "project-dropped",
+        "cost", "deadline", "indicator-added", "indicator-removed", "measure", "baseline", "target", "reading", "status", "spent", "committed"};
+    return names[static_cast<std::size_t>(is)];
+}
+
+namespace planning {
+
+namespace {
+
+plan_figure money_figure(const std::optional<rational>& amount) {
+    return {amount ? std::optional(cost_band{*amount, *amount}) : std::nullopt};
+}
+
+plan_figure target_figure(const plan_indicator& of, const indicator_target* target) {
+    if (target == nullptr) return {};
+    return {.number = target->value, .unit = of.unit, .words = target->words, .date = target->date,
+        .bound = target->value ? std::optional(of.bound) : std::nullopt};
+}
+
+plan_figure last_target_figure(const plan_indicator& of) { return target_figure(of, of.targets.empty() ? nullptr : &of.targets.back()); }
+
+plan_figure baseline_figure(const plan_indicator& of) {
+    if (!of.baseline && of.baseline_words.empty()) return {};
+    return {.number = of.baseline, .unit = of.unit, .words = of.baseline_words, .date = of.baseline_date};
+}
+
+std::map<std::string, plan_figure> reading_figures(const plan_indicator& of) {
+    std::map<std::string, plan_figure> all;
+    for (const indicator_record& one : of.records)
+        if (one.value || one.is_reached.has_value())
+            all[one.date] = {.number = one.value, .unit = of.unit, .date = one.date, .is_reached = one.is_reached};
+    return all;
+}
+
+class plan_comparer {
+public:
+    plan_comparer(const plan_register& all, const register_reader& at, entry_number since, bool compares_progress)
+        : all_(all), at_(at), since_(since), compares_progress_(compares_progress) {}
+
+    std::vector<plan_difference> compare(const strategy_plan& before, const strategy_plan& after) {
+        begin_subject(std::string(strategy_subject), "", {});
+        compare_indicators(before.added.goal, after.added.goal, {});
+        std::map<std::string, const plan_project*> old_projects;
+        std::map<std::string, const plan_objective*> old_objectives;
+        for_each_project(before, [&](const plan_project& one) { old_projects[one.subject] = &one; });
+        for (const plan_objective& one : before.objectives) old_objectives[content_target(one)] = &one;
+        const plan_project absent{};
+        for (std::size_t index = 0; index < after.objectives.size(); ++index) {
+            const plan_objective& objective = after.objectives[index];
+            begin_subject(content_target(objective), std::to_string(index + 1), objective.text);
+            compare_objective(old_objectives[about_.subject], objective);
+            for (const plan_project& project : objective.projects) {
+                const plan_project* old = std::exchange(old_projects[project.subject], nullptr);
+                begin_subject(project.subject, project.number, answer_text(project, property::what));
+                compare_project(old == nullptr ? absent : *old, project);
+            }
+        }
+        for (const auto& [subject, old] : old_projects) {
+            if (old == nullptr) continue;
+            begin_subject(subject, old->number, answer_text(*old, property::what));
+            compare_project(*old, absent);
+        }
+        return std::move(found_);
+    }
+
+private:
+    using kind = plan_difference::kind;
+
+    void begin_subject(const std::string& subject, const std::string& number, const local_text& title) {
+        about_ = {.subject = subject, .number = number, .title = title};
+    }
+
+    // In the row that is being compared. A `key` selects among the fields that have keys.
+    std::vector<plan_cause> causes(std::initializer_list<property> fields, std::string_view key = {}) const {
+        std::map<entry_number, plan_cause> by_entry;
+        for (const property field : fields)
+            for (const auto& [own_key, changes] : history_of(row_at(all_, {.subject = about_.subject, .indicator = about_.indicator}), field))
+                if (key.empty() || own_key.empty() || own_key == key) add_causes(field, own_key, changes, by_entry);
+        std::vector<plan_cause> all;
+        for (auto& [entry, one] : by_entry)
+            if (all.empty() || all.back().from != one.from || all.back().reason != one.reason) all.push_back(std::move(one));
+        return all;
+    }
+
+    void add_causes(property field, const std::string& key, const std::vector<plan_change>& changes,
+        std::map<entry_number, plan_cause>& into) const {
+        const bool is_dated_by_key = is_update(field) || rule_of(field).key == key_type::reading;
+        for (const plan_change& change : changes) {
+            const change_source& source = *change.source;
+            if (source.entry <= since_ || source.entry > at_.entry) continue;
+            std::string from = is_dated_by_key ? at_.day_of(key, changes) : at_.day_of(source);
+            if (from.size() == 7) from += "-01";
+            if (at_.covers(from)) into.try_emplace(source.entry, plan_cause{source.entry, from, source.reason});
+        }
+    }
+
+    // Many changes touch a row that joins or leaves. The first or last of them did it, unless others give a reason.
+    static std::vector<plan_cause> deciding(std::vector<plan_cause> all, bool joins) {
+        const auto has_no_reason = [](const plan_cause& one) { return one.reason.empty(); };
+        if (!all.empty() && std::all_of(all.begin(), all.end(), has_no_reason)) return {joins ? all.front() : all.back()};
+        std::erase_if(all, has_no_reason);
+        return all;
+    }
+
+    plan_difference& add(kind is, plan_figure before, plan_figure after, std::vector<plan_cause> why) {
+        plan_difference& one = found_.emplace_back(about_);
+        one.is = is;
+        one.before = std::move(before);
+        one.after = std::move(after);
+        one.causes = std::move(why);
+        return one;
+    }
+
+    // Another unit is reported once, as `measure`.
+    void add_if_changed(kind is, const plan_figure& before, const plan_figure& after, std::initializer_list<property> fields,
+        std::string_view key = {}) {
+        plan_figure comparable = before;
+        comparable.unit = after.unit;
+        if (comparable == after) return;
+        plan_difference& one = add(is, before, after, causes(fields, key));
+        one.is_by_room = one.causes.empty() && (is == kind::cost || is == kind::deadline) && !is_added_project(one.subject);
+    }
+
+    void compare_objective(const plan_objective* before, const plan_objective& after) {
+        const auto is_adopted = [](const plan_objective& one) { return one.annulled.empty() && !one.is_dropped_by_room; };
+        const bool was_adopted = before != nullptr && is_adopted(*before);
+        if (was_adopted != is_adopted(after))
+            add(was_adopted ? kind::objective_dropped : kind::objective_added, {}, {}, {}).is_by_room = true;
+        else if (before != nullptr)
+            compare_indicators(before->details, after.details, {});
+    }
+
+    void compare_membership(const plan_project& before, const plan_project& after) {
+        const bool joins = after.is_active();
+        const bool is_selected = !after.is_taken_up && after.origin != project_origin::organisers;
+        const bool is_by_room = joins ? is_selected && (!before.is_planned || before.is_dropped_by_room) : after.is_dropped_by_room;
+        std::vector<plan_cause> why;
+        if (!is_by_room) why = deciding(causes({property::included, property::status}), joins);
+        if (!is_by_room && why.empty()) why = deciding(causes({property::spent, property::what}), joins);
+        if (joins)
+            add(kind::project_added, {}, {after.cost}, std::move(why)).is_by_room = is_by_room;
+        else
+            add(kind::project_dropped, {before.cost}, {}, std::move(why)).is_by_room = is_by_room;
+    }
+
+    void compare_project(const plan_project& before, const plan_project& after) {
+        const auto spent = [](const plan_project& one) { return money_figure(one.spent ? std::optional(rational(*one.spent)) : std::nullopt); };
+        if (before.is_active() != after.is_active()) compare_membership(before, after);
+        if (compares_progress_) {
+            add_if_changed(kind::spent, spent(before), spent(after), {property::spent});
+            add_if_changed(kind::committed, money_figure(funding_of(before).committed), money_figure(funding_of(after).committed), {});
+        }
+        if (!before.is_active() || !after.is_active()) return;
+        if (compares_progress_) add_if_changed(kind::status, {.status = before.status()}, {.status = after.status()}, {property::status});
+        add_if_changed(kind::cost, {before.cost}, {after.cost}, {property::cost});
+        add_if_changed(kind::deadline, {.date = before.by}, {.date = after.by}, {property::by});
+        compare_indicators(before.details, after.details, answer_text(after.sign.empty() ? before : after, property::sign));
+    }
+
+    void compare_indicators(const plan_details& before, const plan_details& after, const local_text& first_name) {
+        const auto begin_indicator = [&](const plan_indicator& one) {
+            about_.indicator = one.id;
+            about_.indicator_name.by_language.assign(1, {"", one.name});
+            if (one.name.empty() && one.id == first_indicator_id) about_.indicator_name = first_name;
+        };
+        const auto why = [&](bool joins) {
+            return deciding(causes({property::removed, property::name, property::target, property::target_words}), joins);
+        };
+        for (const plan_indicator& one : after.indicators) {
+            begin_indicator(one);
+            if (const plan_indicator* old = with_id(before.indicators, one.id))
+                compare_indicator(*old, one);
+            else
+                add(kind::indicator_added, {}, last_target_figure(one), why(true));
+        }
+        for (const plan_indicator& old : before.indicators) {
+            begin_indicator(old);
+            if (with_id(after.indicators, old.id) == nullptr) add(kind::indicator_removed, last_target_figure(old), {}, why(false));
+        }
+    }
+
+    void compare_indicator(const plan_indicator& before, const plan_indicator& after) {
+        // The default kind can change without anybody choosing another.
+        if (before.unit != after.unit || (before.kind != after.kind && !causes({property::kind}).empty()))
+            add(kind::measure, {.unit = before.unit, .kind = before.kind}, {.unit = after.unit, .kind = after.kind},
+                causes({property::unit, property::kind}));
+        add_if_changed(kind::baseline, baseline_figure(before), baseline_figure(after),
+            {property::baseline, property::baseline_words, property::baseline_date});
+        std::set<std::string> compared;
+        for (const auto* targets : {&before.targets, &after.targets})
+            for (const indicator_target& one : *targets)
+                if (compared.insert(one.id).second)
+                    add_if_changed(kind::target, target_figure(before, with_id(before.targets, one.id)),
+                        target_figure(after, with_id(after.targets, one.id)),
+                        {property::target, property::target_words, property::target_date, property::bound}, one.id);
+        if (!compares_progress_) return;
+        auto old = reading_figures(before), now = reading_figures(after);
+        for (const auto& one : old) now.try_emplace(one.first);
+        for (const auto& [date, figure] : now)
+            add_if_changed(kind::reading, old[date], figure, {property::reading, property::reached}, date);
+    }
+
+    const plan_register& all_;
+    const register_reader& at_;
+    entry_number since_;
+    bool compares_progress_;
+    plan_difference about_;
+    std::vector<plan_difference> found_;
+};
+
+}  // namespace
+
+std::vector<plan_difference> differences_between(const strategy_plan& before, const strategy_plan& after,
+    const plan_register& all, const register_reader& at, bool compares_progress) {
+    return plan_comparer(all, at, before.entry, compares_progress).compare(before, after);
+}
+
+}  // namespace planning
+}  // namespace sawt

@@ -1,0 +1,95 @@
+#include <sawt/indicators.hpp>
+
+#include "server/record/plan/dates.hpp"
+
+#include <algorithm>
+#include <array>
+
+namespace sawt {
+
+namespace {
+namespace assessing {
+
+using verdict = indicator_verdict;
+
+bool is_ceiling(target_bound bound) { return bound == target_bound::at_most || bound == target_bound::less_than; }
+
+bool satisfies(const rational& value, target_bound bound, const rational& target) {
+    if (value == target) return bound == target_bound::at_least || bound == target_bound::at_most;
+    return (value < target) == is_ceiling(bound);
+}
+
+// Nothing if the reading cannot be compared with the target.
+std::optional<bool> meets(const plan_indicator& one, const indicator_target& target) {
+    if (!one.latest) return std::nullopt;
+    if (!target.value || one.kind == indicator_kind::milestone) return one.latest->is_reached;
+    if (!one.latest->value) return std::nullopt;
+    return satisfies(*one.latest->value, one.bound, *target.value);
+}
+
+bool is_level_to_keep(const plan_indicator& one, const indicator_target& target) {
+    return target.value && (one.baseline ? satisfies(*one.baseline, one.bound, *target.value) : is_ceiling(one.bound));
+}
+
+verdict before_due(const plan_indicator& one, const indicator_target& target) {
+    const std::optional<bool> is_met = meets(one, target);
+    if (!is_met || (!target.date.empty() && one.kind != indicator_kind::milestone)) return verdict::not_due;
+    if (*is_met) return verdict::met;
+    return is_level_to_keep(one, target) ? verdict::not_met : verdict::not_due;
+}
+
+verdict when_due(const plan_indicator& one, const indicator_target& target, std::string_view today) {
+    if (!one.latest) return verdict::not_measured;
+    const std::optional<bool> is_met = meets(one, target);
+    if (!is_met) return verdict::none;
+    const std::string due = planning::last_day_of(target.date);
+    const bool is_milestone = one.kind == indicator_kind::milestone;
+    // A total only grows, and a milestone stays reached.
+    const bool is_settled = is_milestone ? *is_met : one.kind == indicator_kind::total && *is_met != is_ceiling(one.bound);
+    if (!is_settled && one.latest->date < due.substr(0, *is_met ? 4 : 7)) return verdict::outdated;
+    if (*is_met) return verdict::met;
+    return is_milestone && due < today ? verdict::overdue : verdict::not_met;
+}
+
+}  // namespace assessing
+}  // namespace
+
+std::string_view to_text(indicator_kind kind) {
+    constexpr std::array<std::string_view, 3> names = {"level", "total", "milestone"};
+    return names[static_cast<std::size_t>(kind)];
+}
+
+std::string_view to_text(target_bound bound) {
+    constexpr std::array<std::string_view, 4> names = {"at-least", "at-most", "more-than", "less-than"};
+    return names[static_cast<std::size_t>(bound)];
+}
+
+std::string_view to_text(indicator_verdict verdict) {
+    constexpr std::array<std::string_view, 7> names = {"none", "not-due", "met", "not-met", "overdue", "not-measured", "outdated"};
+    return names[static_cast<std::size_t>(verdict)];
+}
+
+std::optional<rational> plan_indicator::progress() const {
+    std::optional<rational> start = baseline, value = latest ? latest->value : std::nullopt;
+    if (!start && kind == indicator_kind::total && !is_baseline_withheld) start = 0;
+    // A program written for 0.6 fills in `readings` and `target` alone.
+    if (records.empty() && !readings.empty()) value = readings.back().value;
+    if (!start || !target || !value || start == target) return std::nullopt;
+    if (!targets.empty() && assessing::satisfies(*start, bound, *target)) return std::nullopt;
+    return rational((*value - *start) / (*target - *start));
+}
+
+indicator_assessment assess(const plan_indicator& indicator, std::string_view today) {
+    const std::vector<indicator_target>& targets = indicator.targets;
+    const bool is_milestone = indicator.kind == indicator_kind::milestone;
+    if (targets.empty()) return {is_milestone ? assessing::before_due(indicator, {}) : indicator_verdict::none};
+    // A milestone is reached once, so only its last target can be assessed.
+    const auto earliest = is_milestone ? targets.rbegin() + 1 : targets.rend();
+    const auto due = std::find_if(targets.rbegin(), earliest,
+        [&](const indicator_target& one) { return !one.date.empty() && planning::last_day_of(one.date) <= today; });
+    if (due != earliest) return {assessing::when_due(indicator, *due, today), *due, true, indicator.progress()};
+    const indicator_target& next = *std::prev(earliest);
+    return {assessing::before_due(indicator, next), next, false, indicator.progress()};
+}
+
+}  // namespace sawt

@@ -1,0 +1,243 @@
+// The plan at a date and a log entry: the room's plan of that time, the register's values, and the comparison with the
+// version that was approved by then.
+#include "server/record/plan/dates.hpp"
+#include "server/record/plan/details.hpp"
+#include "server/record/plan/differences.hpp"
+#include "server/record/plan/later_wording.hpp"
+#include "server/record/plan/project_list.hpp"
+#include "server/record/plan/room_plans.hpp"
+#include "server/record/plan/totals.hpp"
+#include "server/record/results/round_filter.hpp"
+
+#include <nlohmann/json.hpp>
+
+#include <algorithm>
+
+namespace sawt {
+
+namespace planning {
+namespace {
+
+void count_target(const indicator_assessment& one, plan_totals& into) {
+    if (one.is_due) ++into.targets_due;
+    if (one.is_due && one.verdict == indicator_verdict::met) ++into.targets_met;
+}
+
+// Returns how today's readings compare with the approved targets. `now` is null if the indicator was removed.
+indicator_assessment compare_with_approved(plan_indicator approved, plan_indicator* now, bool keeps_readings, const std::string& today) {
+    if (now == nullptr) return assess(approved, today);
+    if (!approved.target) approved.kind = now->kind;
+    if (keeps_readings) set_records(approved, now->records);
+    indicator_assessment assessment = assess(approved, today);
+    now->is_approved = true;
+    if (approved.baseline != now->baseline || approved.baseline_words != now->baseline_words || approved.targets != now->targets ||
+        approved.bound != now->bound || approved.unit != now->unit)
+        now->approved = approved_indicator{approved.unit, approved.baseline_words, approved.bound, approved.baseline, approved.targets, assessment};
+    return assessment;
+}
+
+// The subjects that are listed, but are no longer worked on.
+std::set<std::string> dropped_subjects(const strategy_plan& plan) {
+    std::set<std::string> all;
+    for (const plan_objective& one : plan.objectives)
+        if (one.is_dropped_by_room) all.insert(content_target(one));
+    for_each_project(plan, [&](const plan_project& one) {
+        if (!one.is_active()) all.insert(one.subject);
+    });
+    return all;
+}
+
+class plan_maker {
+public:
+    plan_maker(const workshop& state, const round_filter& admits, bool has_content)
+        : state_(state), all_(state.plan_history()), admits_(admits), has_content_(has_content) {}
+
+    strategy_plan make(const plan_query& query) {
+        if (query.version != 0) return version(all_.versions.at(query.version - 1));
+        if (query.report != 0) {
+            const issued_report& report = all_.reports.at(query.report - 1);
+            strategy_plan plan = make({report.to, report.entry, "", report.utc_offset});
+            plan.period->from = report.from;
+            plan.period->issued = report;
+            return plan;
+        }
+        const register_reader at = reader(query.entry == 0 ? state_.last() : std::min(query.entry, state_.last()), query.day, query.utc_offset);
+        strategy_plan plan = compared(at, query.has_progress ? progress_detail::all : progress_detail::none,
+            query.day.empty() ? query.today : query.day);
+        // A report that was asked for by its entry does not follow itself.
+        if (!query.day.empty()) plan.period = period(at, query.entry == 0 ? at.entry + 1 : at.entry);
+        return plan;
+    }
+
+private:
+    const approved_version* version_at(const register_reader& at) const {
+        const auto found = std::find_if(all_.versions.rbegin(), all_.versions.rend(),
+            [&](const approved_version& one) { return one.is_valid_at(at.entry) && at.covers(one.date); });
+        return found == all_.versions.rend() ? nullptr : &*found;
+    }
+
+    register_reader reader(entry_number entry, const std::string& day, std::int64_t utc_offset) const {
+        register_reader at{entry, day, utc_offset};
+        if (const approved_version* approved = version_at(at)) at.approved_entry = approved->entry;
+        return at;
+    }
+
+    const strategy_plan& current_room_plan() {
+        if (!current_) current_ = room_plan_of(state_, admits_);
+        return *current_;
+    }
+
+    // Whether no result that the plan uses is withheld from the reader.
+    bool knows_all_results() {
+        if (!admits_) return true;
+        if (knows_all_.has_value()) return *knows_all_;
+        const auto decided = [](strategy_plan plan) {
+            plan.open.clear();
+            return to_json(plan, false);
+        };
+        return knows_all_.emplace(decided(current_room_plan()) == decided(room_plan_of(state_, {})));
+    }
+
+    // A result that was unrevealed during the run may have been revealed since, or replaced without being revealed.
+    bool knows_results_of(const room_plan& run) {
+        if (!admits_) return true;
+        for (const auto& it : state_.items())
+            for (const vote_round& round : it->rounds)
+                if (&round != it->standing() && round.opened != 0 && round.opened <= run.last && !admits_(*it, round)) return false;
+        return knows_all_results();
+    }
+
+    const room_plan* run_for(const register_reader& at) const {
+        const room_plan* latest = run_before(all_, at.entry, std::numeric_limits<utc_seconds>::max());
+        if (at.day.empty()) return latest;
+        const room_plan* of_day = run_before(all_, at.entry, start_of_day(at.day, at.utc_offset) + day_seconds);
+        const room_plan* approved = at.approved_entry == 0 ? nullptr : run_at_entry(all_, at.approved_entry);
+        if (approved != nullptr && (of_day == nullptr || of_day->first < approved->first)) return approved;
+        return of_day == nullptr ? latest : of_day;
+    }
+
+    strategy_plan room_plan_in(const room_plan* run) {
+        if (run == nullptr) return {};
+        if (run == &all_.current_run) return current_room_plan();
+        strategy_plan plan = run->whole == run->revealed || knows_results_of(*run) ? *run->whole : *run->revealed;
+        if (!wording_) wording_.emplace(state_);
+        wording_->apply_to(plan);
+        return plan;
+    }
+
+    void add_details(strategy_plan& plan, const register_reader& at, bool has_readings) const {
+        plan.added = read_strategy(all_, at, {has_readings});
+        for (plan_objective& objective : plan.objectives) {
+            objective.details = {};
+            if (objective.annulled.empty()) objective.details = read_details(subject_in(all_, content_target(objective)), at, {has_readings});
+            for (plan_project& one : objective.projects)
+                one.details = one.is_planned ? read_details(subject_in(all_, one.subject), at, {has_readings, !one.sign.empty()}) : plan_details();
+        }
+    }
+
+    strategy_plan compose(const register_reader& at, progress_detail progress, const strategy_plan* approved, const std::string& today) {
+        const room_plan* run = run_for(at);
+        strategy_plan plan = room_plan_in(run);
+        plan.entry = at.entry;
+        plan.today = today;
+        apply_register_to_projects(plan, {all_, at, progress, approved, approved == nullptr || knows_all_results(), run == nullptr ? 0 : run->since});
+        if (has_content_) add_details(plan, at, progress == progress_detail::all);
+        add_totals(plan);
+        add_project_gaps(plan, state_);
+        const std::set<std::string> dropped = dropped_subjects(plan);
+        for_each_subject(plan, [&](const std::string& subject, plan_details& details) {
+            for (plan_indicator& one : details.indicators) {
+                one.assessment = assess(one, today);
+                if (approved == nullptr && !dropped.contains(subject)) count_target(one.assessment, plan.totals);
+            }
+        });
+        if (approved != nullptr) plan.revisions = differences_between(*approved, plan, all_, at, false);
+        return plan;
+    }
+
+    const strategy_plan& version(const approved_version& which) {
+        if (const auto made = versions_.find(which.number); made != versions_.end()) return made->second;
+        const approved_version* previous = version_at({which.recorded_entry - 1});
+        strategy_plan plan = compose({which.entry, "", which.utc_offset}, progress_detail::membership,
+            previous == nullptr ? nullptr : &version(*previous), "");
+        plan.version = which;
+        plan.is_version = true;
+        for_each_project(plan, [](plan_project& one) {
+            one.approved.reset();
+            one.adopted_by.reset();
+        });
+        return versions_[which.number] = std::move(plan);
+    }
+
+    strategy_plan compared(const register_reader& at, progress_detail progress, const std::string& today) {
+        const approved_version* which = version_at(at);
+        if (which == nullptr) return compose(at, progress, nullptr, today);
+        const strategy_plan& approved = version(*which);
+        strategy_plan plan = compose(at, progress, &approved, today);
+        plan.version = *which;
+        plan.totals.approved_cost = approved.totals.cost;
+        std::map<std::string, plan_details*> current;
+        for_each_subject(plan, [&](const std::string& subject, plan_details& details) { current[subject] = &details; });
+        const std::set<std::string> dropped = dropped_subjects(approved);
+        for_each_subject(approved, [&](const std::string& subject, const plan_details& details) {
+            if (dropped.contains(subject)) return;
+            for (const plan_indicator& one : details.indicators) {
+                plan_indicator* now = current.contains(subject) ? with_id(current[subject]->indicators, one.id) : nullptr;
+                const bool keeps_readings = at.readings_since(row_at(all_, {.subject = subject, .indicator = one.id})) <= which->entry;
+                count_target(compare_with_approved(one, now, keeps_readings, today), plan.totals);
+            }
+        });
+        return plan;
+    }
+
+    plan_period period(const register_reader& at, entry_number issued_before) {
+        plan_period made{"", at.day};
+        if (has_content_) made.narrative = at.text(subject_in(all_, strategy_subject).own, property::narrative, at.day);
+        for (const approved_version& one : all_.versions)
+            if (made.from.empty() && one.is_valid_at(at.entry) && one.date <= at.day) made.from = one.date;
+        for (const issued_report& one : all_.reports) {
+            if (!one.is_valid_at(at.entry) || one.entry >= issued_before || one.to > at.day) continue;
+            if (!made.previous || one.to >= made.previous->to) made.previous = one;
+        }
+        if (!made.previous) return made;
+        const issued_report& previous = *made.previous;
+        made.from = previous.to == at.day ? previous.from : day_at(start_of_day(previous.to, 0) + day_seconds, 0);
+        const register_reader then = reader(previous.entry, previous.to, previous.utc_offset),
+            now = reader(at.entry, previous.to, previous.utc_offset);
+        made.corrections = differences_between(compared(then, progress_detail::all, ""), compared(now, progress_detail::all, ""), all_, now, true);
+        return made;
+    }
+
+    const workshop& state_;
+    const plan_register& all_;
+    const round_filter& admits_;
+    bool has_content_;
+    std::optional<strategy_plan> current_;
+    std::optional<bool> knows_all_;
+    std::optional<later_wording> wording_;
+    std::map<std::uint32_t, strategy_plan> versions_;
+};
+
+}  // namespace
+}  // namespace planning
+
+std::string_view to_text(project_origin origin) {
+    constexpr std::array<std::string_view, 3> names = {"working-group", "budget-vote", "organisers"};
+    return names[static_cast<std::size_t>(origin)];
+}
+
+strategy_plan plan_at(const workshop& of, const plan_query& query, const round_filter& admits, bool has_content) {
+    return planning::plan_maker(of, admits, has_content).make(query);
+}
+
+strategy_plan plan_at(const workshop& of, const plan_query& query) { return plan_at(of, query, {}, true); }
+
+strategy_plan plan_of(const workshop& of) { return plan_at(of, {}); }
+
+plan_query adopted_plan_query(const workshop& of) {
+    for (const approved_version& one : of.plan_versions())
+        if (!one.withdrawn) return {.version = one.number};
+    return {.has_progress = false};
+}
+
+}  // namespace sawt

@@ -1,0 +1,174 @@
+#include "server/record/plan/properties.hpp"
+
+#include "server/record/counting/exact_cost.hpp"
+#include "server/record/plan/dates.hpp"
+
+#include <sawt/numbers.hpp>
+
+#include <algorithm>
+
+namespace sawt::planning {
+
+namespace {
+
+// In the order of plan_property.
+constexpr std::array<property_rule, static_cast<std::size_t>(property::committed) + 1> property_rules{{
+    {"vision", of_strategy, value_type::sentence},
+    {"start", of_strategy | of_project, value_type::period, key_type::none, true},
+    {"end", of_strategy, value_type::period, key_type::none, true},
+    {"background", of_strategy, value_type::text},
+    {"governance", of_strategy, value_type::text},
+    {"language", of_strategy, value_type::line},
+    {"published", of_strategy, value_type::flag},
+    {"slide", of_strategy, value_type::flag, key_type::id},
+    {"chapter", of_strategy, value_type::flag, key_type::id},
+    {"narrative", of_strategy, value_type::text, key_type::day},
+    {"description", of_subject, value_type::text},
+    {"risks", of_subject, value_type::text},
+    {"objective", of_project, value_type::line},
+    {"included", of_project, value_type::flag, key_type::none, true},
+    {"what", of_project, value_type::sentence},
+    {"lead", of_project, value_type::sentence},
+    {"with", of_project, value_type::sentence},
+    {"step", of_project, value_type::sentence},
+    {"sign", of_project, value_type::sentence},
+    {"by", of_project, value_type::deadline, key_type::none, true},
+    {"cost", of_project, value_type::whole, key_type::none, true},
+    {"status", of_project, value_type::status, key_type::update},
+    {"spent", of_project, value_type::whole, key_type::update},
+    {"news", of_project, value_type::news, key_type::update},
+    {"news_translation", of_project, value_type::news, key_type::translation},
+    {"name", of_indicator | of_funding, value_type::sentence},
+    {"unit", of_indicator, value_type::line, key_type::none, true},
+    {"source", of_indicator, value_type::sentence},
+    {"kind", of_indicator, value_type::kind, key_type::none, true},
+    {"bound", of_indicator, value_type::bound, key_type::none, true},
+    {"baseline", of_indicator, value_type::number, key_type::none, true},
+    {"baseline_words", of_indicator, value_type::sentence, key_type::none, true},
+    {"baseline_date", of_indicator, value_type::date, key_type::none, true},
+    {"target", of_indicator, value_type::number, key_type::target, true},
+    {"target_words", of_indicator, value_type::sentence, key_type::target, true},
+    {"target_date", of_indicator, value_type::date, key_type::target, true},
+    {"reading", of_indicator, value_type::number, key_type::reading},
+    {"women", of_indicator, value_type::number, key_type::reading},
+    {"reached", of_indicator, value_type::flag, key_type::reading},
+    {"note", of_indicator, value_type::sentence, key_type::reading},
+    {"readings_cleared", of_indicator, value_type::flag, key_type::none, true},
+    {"removed", of_indicator | of_funding, value_type::flag, key_type::none, true},
+    {"amount", of_funding, value_type::amount, key_type::none, true},
+    {"committed", of_funding, value_type::flag, key_type::none, true},
+}};
+static_assert(property_rules.back().name == "committed");
+
+bool is_digits(std::string_view text, std::size_t most) {
+    return !text.empty() && text.size() <= most && text.find_first_not_of("0123456789") == std::string_view::npos;
+}
+
+bool is_decimal(std::string_view text, std::size_t decimals) {
+    const auto parts = split(text, '.');
+    return is_digits(parts[0], 12) && (parts.size() == 1 || (parts.size() == 2 && is_digits(parts[1], decimals)));
+}
+
+bool has_form(std::string_view text, value_type type) {
+    switch (type) {
+        case value_type::month: return is_month(text);
+        case value_type::period: return is_month(text) || is_year(text);
+        case value_type::deadline: return is_month(text) || is_day(text);
+        case value_type::date: return is_month(text) || is_year(text) || is_day(text);
+        case value_type::number: return is_decimal(text.substr(text.starts_with('-') ? 1 : 0), 4);
+        case value_type::amount: return is_decimal(text, 2);
+        case value_type::whole: return exact_cost(text).has_value();
+        case value_type::flag: return text == "on" || text == "off";
+        case value_type::status: return enum_named(text, project_status::dropped).has_value();
+        case value_type::kind: return enum_named(text, indicator_kind::milestone).has_value();
+        case value_type::bound: return enum_named(text, target_bound::less_than).has_value();
+        case value_type::line:
+        case value_type::sentence:
+        case value_type::news:
+        case value_type::text: break;
+    }
+    const bool has_lines = type == value_type::text || type == value_type::news;
+    return std::none_of(text.begin(), text.end(),
+        [&](char c) { return static_cast<unsigned char>(c) < 0x20 && (c != '\n' || !has_lines); });
+}
+
+std::size_t characters_in(std::string_view text) {
+    return static_cast<std::size_t>(std::count_if(text.begin(), text.end(), [](char c) { return (c & 0xC0) != 0x80; }));
+}
+
+}  // namespace
+
+std::vector<std::string_view> split(std::string_view text, char separator) {
+    std::vector<std::string_view> parts;
+    for (std::size_t start = 0, end = 0; end != std::string_view::npos; start = end + 1) {
+        end = text.find(separator, start);
+        parts.push_back(text.substr(start, end - start));
+    }
+    return parts;
+}
+
+const property_rule& rule_of(property which) { return property_rules[static_cast<std::size_t>(which)]; }
+
+std::optional<property> property_named(std::string_view name) {
+    for (std::size_t index = 0; index < property_rules.size(); ++index)
+        if (property_rules[index].name == name) return static_cast<property>(index);
+    return std::nullopt;
+}
+
+bool is_added_project(std::string_view subject) { return subject != strategy_subject && is_id(subject); }
+
+unsigned kind_of_subject(std::string_view subject) {
+    const auto steps = split(subject, '/');
+    if (!std::all_of(steps.begin(), steps.end(), is_id)) return 0;
+    if (steps.size() == 1) return subject == strategy_subject ? of_strategy : of_project;
+    if (steps.size() == 3 && steps[0] == "objective") return of_objective;
+    return steps.size() == 4 && steps[0] == "project" ? of_project : 0;
+}
+
+bool is_text(value_type type) { return type <= value_type::text; }
+
+bool is_too_long(std::string_view text, value_type type) {
+    if (type == value_type::news) return characters_in(text) > news_max;
+    if (type != value_type::text)
+        return characters_in(text) > (type == value_type::sentence ? plan_sentence_max : plan_line_max);
+    const auto lines = split(text, '\n');
+    return characters_in(text) > plan_text_max ||
+        std::any_of(lines.begin(), lines.end(), [](auto line) { return characters_in(line) > plan_paragraph_max; });
+}
+
+bool is_key(std::string_view key, key_type type) {
+    switch (type) {
+        case key_type::none: return key.empty();
+        case key_type::id:
+        case key_type::target: return is_id(key);
+        case key_type::day: return is_day(key);
+        case key_type::reading: return is_day(key) || is_month(key);
+        case key_type::update: return key.starts_with('#') ? is_digits(key.substr(1), 16) : is_day(key);
+        case key_type::translation: break;
+    }
+    const auto parts = split(key, '/');
+    return parts.size() == 2 && is_key(parts[0], key_type::update) && is_id(parts[1]);
+}
+
+std::optional<plan_value> read_value(std::string_view text, value_type type) {
+    if (!has_form(text, type)) return std::nullopt;
+    if (type == value_type::flag) return plan_value(std::in_place_type<bool>, text == "on");
+    if (type == value_type::number || type == value_type::amount || type == value_type::whole)
+        return plan_value(std::in_place_type<rational>, parse_rational(text).value_or(0));
+    return plan_value(std::in_place_type<std::string>, text);
+}
+
+std::string decimal_text(const decimal& value) {
+    return (value.negative ? "-" : "") + value.whole + (value.part.empty() ? "" : "." + value.part);
+}
+
+std::string decimal_text(const rational& value) { return decimal_text(to_decimal(value, 4)); }
+
+std::string value_text(const plan_value& value) {
+    if (const auto* flag = std::get_if<bool>(&value)) return *flag ? "on" : "off";
+    if (const auto* number = std::get_if<rational>(&value)) return decimal_text(*number);
+    const auto* text = std::get_if<std::string>(&value);
+    return text == nullptr ? std::string() : *text;
+}
+
+}  // namespace sawt::planning

@@ -1,0 +1,19 @@
+// The command `register` (docs/plan-register.md). Pure functions.
+#pragma once
+
+#include <sawt/workshop.hpp>
+
+namespace sawt::planning {
+
+std::optional<refusal> check_register_command(const workshop& state, const act& command);
+
+// Refuses dates that have not begun in any time zone. Replay does not ask this, because it has no clock.
+std::optional<refusal> check_register_dates(const act& command, utc_seconds now);
+
+// The command must have passed its check. `all` is the register of `state`.
+void apply_register_command(const workshop& state, plan_register& all, const act& command, change_source source);
+
+// After a reset, the versions and reports of the test no longer count.
+void withdraw_all(plan_register& all, const plan_withdrawal& withdrawal);
+
+}  // namespace sawt::planning

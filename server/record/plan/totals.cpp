@@ -1,0 +1,94 @@
+#include "server/record/plan/totals.hpp"
+
+#include "server/record/plan/project_list.hpp"
+#include "server/record/results/plan_projects.hpp"
+
+#include <nlohmann/json.hpp>
+
+#include <algorithm>
+
+namespace sawt {
+
+namespace {
+namespace summing {
+
+rational at_least_zero(const rational& value) { return value > 0 ? value : rational(0); }
+
+cost_band sum(const std::optional<cost_band>& total, const cost_band& cost) {
+    if (!total) return cost;
+    return {total->above + cost.above, total->upto && cost.upto ? std::optional<rational>(*total->upto + *cost.upto) : std::nullopt};
+}
+
+void add_project(strategy_plan& plan, const plan_project& one) {
+    plan_totals& totals = plan.totals;
+    if (one.spent && (!one.is_void || one.approved)) {
+        totals.spent = rational(totals.spent.value_or(0) + *one.spent);
+        if (!one.is_active()) totals.spent_on_dropped += *one.spent;
+    }
+    if (!one.is_planned) return;
+    ++(one.cost ? plan.projects_with_cost : plan.projects_without_cost);
+    ++(one.is_active() ? totals.projects : plan.dropped_projects);
+    if (one.cost) plan.cost = sum(plan.cost, *one.cost);
+    if (one.cost) totals.cost = sum(totals.cost, one.is_active() ? *one.cost : cost_band{0, rational(0)});
+    if (!one.cost && one.is_active()) ++totals.uncosted;
+    if (one.status() == project_status::done) ++totals.done;
+    if (is_overdue(one, plan.today)) ++totals.overdue;
+}
+
+}  // namespace summing
+}  // namespace
+
+funding_status funding_of(const plan_project& project) {
+    using summing::at_least_zero;
+    funding_status status;
+    for (const funding_source& one : project.details.funding) (one.is_committed ? status.committed : status.requested) += one.amount;
+    if (project.status() == project_status::dropped) {
+        status.requested = 0;
+        status.needed.upto = 0;
+    } else if (const auto& cost = project.cost) {
+        status.needed.above = at_least_zero(cost->above - status.committed);
+        if (cost->upto) status.needed.upto = at_least_zero(*cost->upto - status.committed);
+        if (cost->upto) status.surplus = at_least_zero(status.committed - *cost->upto);
+    }
+    return status;
+}
+
+funding_status funding_of(const strategy_plan& plan) {
+    funding_status total{.needed = {0, rational(0)}};
+    planning::for_each_project(plan, [&](const plan_project& project) {
+        if (!project.is_planned) return;
+        const funding_status one = funding_of(project);
+        total.committed += one.committed;
+        total.requested += one.requested;
+        total.surplus += one.surplus;
+        total.needed = summing::sum(total.needed, one.needed);
+    });
+    return total;
+}
+
+void planning::add_totals(strategy_plan& plan) {
+    for_each_project(plan, [&](const plan_project& one) { summing::add_project(plan, one); });
+    plan.totals.funding = funding_of(plan);
+    if (plan.dropped_projects > 0) plan.remaining_cost = plan.totals.cost;
+}
+
+void planning::add_project_gaps(strategy_plan& plan, const workshop& state) {
+    using kind = plan_loose_end::kind;
+    if (!plan.expects_projects) return;
+    std::vector<plan_loose_end> gaps;
+    for (const plan_objective& one : plan.objectives)
+        if (one.projects.empty() && one.annulled.empty() && !one.is_dropped_by_room) gaps.push_back({kind::no_project, one.text});
+    for_each_project(plan, [&](const plan_project& one) {
+        if (!one.is_active() || one.origin == project_origin::budget_vote) return;
+        const item_state* work = state.find(one.item);
+        if (one.lead.empty()) gaps.push_back({kind::no_lead, project_name(one)});
+        if (one.by.empty()) gaps.push_back({kind::no_date, project_name(one)});
+        if (!one.cost && (work == nullptr || nlohmann::json::parse(work->plan.params, nullptr, false).contains("costs")))
+            gaps.push_back({kind::no_cost, project_name(one)});
+    });
+    const auto place = std::find_if(plan.open.begin(), plan.open.end(),
+        [](const plan_loose_end& one) { return one.is != kind::vision_tied && one.is != kind::no_objective; });
+    plan.open.insert(place, gaps.begin(), gaps.end());
+}
+
+}  // namespace sawt
