@@ -7,6 +7,8 @@
 #include <nlohmann/json.hpp>
 #include <spdlog/spdlog.h>
 
+#include <charconv>
+
 namespace sawt::hall {
 
 namespace {
@@ -22,6 +24,38 @@ std::string download_language(const net::request& asked, download_format what, c
     return find_language(named) ? named : best_match(named, languages).value_or("");
 }
 
+// 0 if the query lacks it, and nothing if it is not a positive number.
+std::optional<std::uint32_t> edition_number(const net::request& asked, const char* name) {
+    const auto text = net::query_value(asked.query, name);
+    if (!text) return 0U;
+    std::uint32_t number = 0;
+    const char* end = text->data() + text->size();
+    if (std::from_chars(text->data(), end, number).ptr != end || number == 0) return std::nullopt;
+    return number;
+}
+
+// Other files ignore `as` and the dates, as they always have.
+std::optional<plan_choice> plan_choice_in(const net::request& asked, const download_kind& kind) {
+    const auto version = edition_number(asked, "version"), report = edition_number(asked, "report");
+    if (!version || !report) return std::nullopt;
+    plan_choice choice{
+        has_plan_versions(kind.name) && net::query_value(asked.query, "as") == "adopted", *version, *report};
+    if (kind.format != download_format::progress) return choice;
+    choice.day = net::query_value(asked.query, "date").value_or("");
+    choice.from = net::query_value(asked.query, "from").value_or("");
+    return choice;
+}
+
+net::response download_response(
+    const download_kind& kind, const std::string& name, platform::file file, std::uint64_t hidden_texts) {
+    net::response r;
+    r.type = kind.type;
+    r.headers.emplace_back("Content-Disposition", "attachment; filename=\"" + name + "\"");
+    if (hidden_texts > 0) r.headers.emplace_back("Sawt-Hidden-Texts", std::to_string(hidden_texts));
+    r.file = std::make_shared<const platform::file>(std::move(file));
+    return r;
+}
+
 }  // namespace
 
 void api::download(const net::request& asked, room_host* host, const answer& done) {
@@ -30,40 +64,35 @@ void api::download(const net::request& asked, room_host* host, const answer& don
         ? agenda_copy_named(net::query_value(asked.query, "as").value_or("template"))
         : agenda_copy::as_template;
     if (!as) return done(error(400, "bad-message", asked, "as must be template, repeat, same-group or another-group"));
-    const bool has_plan = kind.format == download_format::report || kind.format == download_format::plan ||
-        kind.format == download_format::strategy;
-    const bool as_adopted = has_plan && net::query_value(asked.query, "as") == "adopted";
+    const auto chosen = plan_choice_in(asked, kind);
+    if (!chosen) return done(error(400, "bad-message", asked, "version and report must be numbers from 1"));
+    if (const auto why = plan_choice_problem(*chosen, kind.name, ""))
+        return done(error(400, "bad-message", asked, *why));
     const bool has_annex = kind.format != download_format::report || net::query_value(asked.query, "annex") != "0";
     const auto delimiter_name = is_csv(kind.format) ? net::query_value(asked.query, "delimiter") : std::nullopt;
     const auto delimiter = exporting::csv_delimiter_named(delimiter_name.value_or(""));
     if (delimiter_name && !delimiter)
         return done(error(400, "bad-message", asked, "delimiter must be comma, semicolon or tab"));
-    const std::string day =
-        kind.format == download_format::progress ? net::query_value(asked.query, "date").value_or("") : "";
-    if (!day.empty() && !is_report_day(day))
-        return done(error(400, "bad-message", asked, "date must be like 2028-03-15"));
     std::function<void(int)> progress;
     if (const auto id = net::query_value(asked.query, "progress")) {
         if (!is_id(*id)) return done(error(400, "bad-message", asked, "progress must be an id"));
         progress = [shown = exports_.add(host->code() + *id)](int percent) { *shown = percent; };
     }
-    auto make = [this, asked, code = host->code(), signer = host->signer(), kind, as = *as, as_adopted, has_annex,
-                    delimiter, day, progress, done, language = download_language(asked, kind.format, *host)] {
+    auto make = [this, asked, code = host->code(), signer = host->signer(), kind, as = *as, choice = *chosen, has_annex,
+                    delimiter, progress, done, language = download_language(asked, kind.format, *host)] {
         std::uint64_t hidden_texts = 0;
+        std::string name = "sawt-" + code + std::string(kind.ending), held_back;
         auto made = make_download(rooms_.log(), code, kind.format,
-            {language, &signer, {}, as, delimiter, progress, as_adopted, has_annex, day,
-                [&](std::uint64_t count) { hidden_texts = count; }});
+            {language, &signer, [&](entry_number) { held_back = " from before the secret vote that is still open"; },
+                as, delimiter, progress, choice, has_annex, [&](std::uint64_t count) { hidden_texts = count; },
+                [&](const std::string& suffix) { name.insert(name.rfind('.'), suffix); }});
+        if (made.error() == unknown_plan_number())
+            return done(error(404, "not-found", asked, unknown_plan_text(choice) + held_back));
         if (!made) {
             spdlog::error("download of {}: {}", code, made.error().message());
             return done(error(500, "server-error", asked));
         }
-        net::response r;
-        r.type = kind.type;
-        r.headers.emplace_back(
-            "Content-Disposition", "attachment; filename=\"sawt-" + code + std::string(kind.ending) + "\"");
-        if (hidden_texts > 0) r.headers.emplace_back("Sawt-Hidden-Texts", std::to_string(hidden_texts));
-        r.file = std::make_shared<const platform::file>(std::move(*made));
-        done(std::move(r));
+        done(download_response(kind, name, std::move(*made), hidden_texts));
     };
     if (!downloads_.take(host->code(), std::move(make))) done(error(429, "too-many-messages", asked));
 }

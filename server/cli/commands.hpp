@@ -67,15 +67,17 @@ int print_keys(const keys_options& with);
 
 struct export_options : log_options {
     std::string code;
-    std::string format;           // "" to go by the extension of `to`
-    std::string as = "template";  // of an agenda
-    std::string language;         // of the report and the sheets; "" for the first of the workshop's
-    std::string to;               // "" for standard output
-    std::string delimiter;        // of a CSV file; "" for that of the language
-    std::string item;             // the vote whose ballots are exported
-    std::uint32_t round = 0;      // of that vote; 0 for the official one
-    std::string passphrase_file;  // for a workshop file; "" for none
-    bool omits_annex = false;     // of the report
+    std::string format;                     // "" to go by the extension of `to`
+    std::string as = "template";            // of an agenda
+    std::string language;                   // of the report and the sheets; "" for the first of the workshop's
+    std::string to;                         // "" for standard output
+    std::string delimiter;                  // of a CSV file; "" for that of the language
+    std::string item;                       // the vote whose ballots are exported
+    std::uint32_t round = 0;                // of that vote; 0 for the official one
+    std::string passphrase_file;            // for a workshop file; "" for none
+    bool omits_annex = false;               // of the report
+    std::uint32_t version = 0, report = 0;  // of the plan; 0 for the current one
+    std::string date, from;                 // of a progress report that is not issued
 };
 
 int write_export(const export_options& with);

@@ -94,8 +94,9 @@ int export_workshop(const log::event_log& from, const export_options& with, cons
             },
             agenda_copy_named(with.as).value_or(agenda_copy::as_template),
             exporting::csv_delimiter_named(with.delimiter), [&](int percent) { progress.show(percent); },
-            with.as == "adopted", !with.omits_annex});
+            plan_choice_of(with), !with.omits_annex});
     progress.erase();
+    if (made.error() == hall::unknown_plan_number()) return fail(2, hall::unknown_plan_text(plan_choice_of(with)));
     if (!made) return fail_to_create(std::string(kind.name), made.error());
     return deliver(with, [&](std::ostream& to) { return copy(*made, to); });
 }

@@ -25,9 +25,18 @@ void add_export_command(CLI::App& app, int& status) {
         "--delimiter", exported.delimiter, "For csv and votes-csv: comma, semicolon or tab (default: by --lang)");
     exporting
         ->add_option("--as", exported.as,
-            "For an agenda: template removes options that came from participants, repeat keeps them. For plan and report: adopted leaves out later status and news")
+            "For an agenda: template removes options that came from participants, repeat keeps them. For the formats of --version: adopted gives the first approved version, or else the current plan without progress")
         ->check(CLI::IsMember({"template", "repeat", "adopted"}))
         ->capture_default_str();
+    exporting
+        ->add_option("--version", exported.version,
+            "For strategy, preview, plan, report and slides: the number of an approved version")
+        ->check(CLI::Range(1U, 1'000'000U));
+    exporting->add_option("--report", exported.report, "For progress: the number of an issued report")
+        ->check(CLI::Range(1U, 1'000'000U));
+    exporting->add_option(
+        "--date", exported.date, "For progress: a draft as of this day, such as 2028-06-30 (default: today)");
+    exporting->add_option("--from", exported.from, "With --date: the first day of the draft's period");
     exporting->add_flag("--no-annex", exported.omits_annex, "For report: leave out the annex for auditors");
     exporting->add_option("--lang", exported.language, "Language of the export (default: the workshop's first)")
         ->check([](const std::string& tag) -> std::string {

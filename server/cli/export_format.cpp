@@ -22,13 +22,18 @@ std::string export_format_of(const export_options& with) {
     return "jsonl";
 }
 
+hall::plan_choice plan_choice_of(const export_options& with) {
+    return {with.as == "adopted", with.version, with.report, with.date, with.from};
+}
+
 std::optional<std::string> export_option_problem(const export_options& with, const std::string& format) {
     const bool is_of_round = formats::format_named(format) != nullptr;
     if (is_of_round && with.item.empty()) return format + " holds the ballots of one vote; name it with --item";
     if (!is_of_round && (!with.item.empty() || with.round != 0))
         return "--item and --round need --format blt, preflib, pabulib or abif";
-    if (with.as == "adopted" && format != "plan" && format != "report")
-        return "--as adopted needs --format plan or report";
+    if (with.as == "adopted" && !hall::has_plan_versions(format))
+        return "--as adopted needs --format strategy, preview, plan, report or slides";
+    if (auto why = hall::plan_choice_problem(plan_choice_of(with), format, "--")) return why;
     if (with.omits_annex && format != "report") return "--no-annex needs --format report";
     if (!with.passphrase_file.empty() && format != "workshop" && format != "template")
         return "--passphrase-file needs --format workshop or template";

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "server/cli/commands.hpp"
+#include "server/downloads/plan_choice.hpp"
 
 namespace sawt::cli {
 
@@ -10,5 +11,7 @@ std::string export_format_of(const export_options& with);
 
 // What is wrong with the options that apply to some formats only.
 std::optional<std::string> export_option_problem(const export_options& with, const std::string& format);
+
+hall::plan_choice plan_choice_of(const export_options& with);
 
 }  // namespace sawt::cli

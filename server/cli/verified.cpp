@@ -4,6 +4,7 @@
 #include "server/core/views.hpp"
 #include "server/export/content/sheet_text.hpp"
 #include "server/export/plain_text/recount_notices.hpp"
+#include "server/cli/verified_plan.hpp"
 
 #include <sawt/purpose.hpp>
 
@@ -177,6 +178,7 @@ void print_recount(std::ostream& to, const audit_report& found, const workshop& 
     for (const auto& it : state.items())
         for (const vote_round& round : it->rounds)
             if (round.status != item_status::waiting || round.has_ballots()) print_round(to, state, *it, round);
+    print_plan_issues(to, state, found.proven);
     if (found.refused.empty() && found.repeats.many == 0) return;
     to << "\nEntries that were not counted:\n";
     if (found.repeats.many > 0)
@@ -217,6 +219,7 @@ std::string verdict_json(const audit_report& found, const workshop& state) {
             {"revoked", cards.revoked}};
     if (const reset_record& resets = state.resets(); resets.last != 0)
         out["reset"] = {{"entry", resets.last}, {"ballots", resets.ballots}};
+    add_plan_issues(out, state, found.proven);
     const std::string results =
         core::results_view({state, disclosure::audience::organiser}, disclosure::counting_at_once(state));
     return core::with_members(out, {{"results", results}});

@@ -58,9 +58,15 @@ utc_seconds seconds_now() {
 }
 
 // What a file of this format may say, given its audience.
-exporting::minutes minutes_for(const exporting::chronicle& folded, download_format format) {
+exporting::minutes minutes_for(
+    const exporting::chronicle& folded, download_format format, exporting::plan_source source = {}) {
     const download_kind& kind = *std::ranges::find(kinds, format, &download_kind::format);
-    return exporting::minutes_of(folded, seconds_now(), disclosure::reader_of_download(kind.audience));
+    const utc_seconds now = std::max(seconds_now(), folded.until());
+    plan_query& query = source.query;
+    query.utc_offset = platform::local_offset(now);
+    if (format == download_format::progress && query.report == 0 && query.day.empty())
+        query.day = exporting::day_at(now, query.utc_offset);
+    return exporting::minutes_of(folded, now, disclosure::reader_of_download(kind.audience), source);
 }
 
 // The second pass over the log, which feeds every file that has a line or row for each entry.
@@ -126,12 +132,56 @@ std::string font_faces() {
     return rules;
 }
 
-boost::system::result<exporting::minutes> minutes_with_images(const entry_pass& entries, download_format format) {
-    exporting::minutes told = minutes_for(entries.folded, format);
-    auto images = read_embedded_images(entries.from, told);
+// If the participant list is damaged, the files show card numbers.
+boost::system::error_code name_card_holders(const log::event_log& from, exporting::chronicle& folded) {
+    if (!folded.state().has_cards()) return {};
+    const auto listed = read_roster(from, folded.state().code());
+    if (!listed)
+        return listed.error() == boost::system::errc::illegal_byte_sequence ? boost::system::error_code()
+                                                                            : listed.error();
+    exporting::card_holders holders;
+    for (const exporting::roster_row& row : listed->rows) holders[row.card] = {row.name, row.is_present};
+    folded.set_card_holders(std::move(holders));
+    return {};
+}
+
+// The minutes of a version or report end at its entry, so that later meetings change neither attendance nor annexes.
+boost::system::result<exporting::minutes> chosen_minutes(
+    const entry_pass& entries, download_format format, const plan_choice& choice) {
+    const workshop& whole = entries.folded.state();
+    const plan_query query = choice.as_adopted
+        ? adopted_plan_query(whole)
+        : plan_query{.day = choice.day, .version = choice.version, .report = choice.report};
+    if (query.version == 0 && query.report == 0) return minutes_for(entries.folded, format, {query});
+    if (query.version > whole.plan_versions().size() || query.report > whole.plan_reports().size())
+        return unknown_plan_number();
+    const entry_number last = query.version != 0 ? whole.plan_versions()[query.version - 1].entry
+                                                 : whole.plan_reports()[query.report - 1].entry;
+    exporting::chronicle earlier;
+    if (const auto failed = replay_first(entries.from, whole.code(), last, earlier)) return failed;
+    if (const auto failed = name_card_holders(entries.from, earlier)) return failed;
+    earlier.take_later_wording(entries.folded);
+    return minutes_for(earlier, format, {query, &whole});
+}
+
+boost::system::result<exporting::minutes> minutes_with_images(
+    const entry_pass& entries, download_format format, const plan_choice& choice = {}) {
+    auto told = chosen_minutes(entries, format, choice);
+    if (!told) return told;
+    if (auto& period = told->strategy.plan.period; period && !choice.from.empty()) period->from = choice.from;
+    auto images = read_embedded_images(entries.from, *told);
     if (!images) return images.error();
-    told.images = *std::move(images);
+    told->images = *std::move(images);
     return told;
+}
+
+std::string file_name_suffix(const exporting::minutes& told, download_format format, std::string_view language) {
+    const strategy_plan& plan = told.strategy.plan;
+    const std::string tag = "-" + exporting::report_language(told.plan, language);
+    if (plan.is_version) return "-version-" + std::to_string(plan.version->number) + tag;
+    if (!plan.period) return format == download_format::strategy ? tag : "";
+    const auto& issued = plan.period->issued;
+    return (issued ? "-report-" + std::to_string(issued->number) : "-draft-" + plan.period->to) + tag;
 }
 
 std::string report_html(const exporting::minutes& told, std::string_view language, bool has_annex = true) {
@@ -171,14 +221,14 @@ std::string preview_html(const exporting::minutes& told, std::string_view langua
 
 // The minutes, the strategy or its progress as a Word file, or the results as a PowerPoint file.
 boost::system::result<platform::file> make_document(
-    const exporting::minutes& told, download_format format, std::string_view language, std::string_view day = {}) {
+    const exporting::minutes& told, download_format format, std::string_view language) {
     const exporting::voice in = document_voice(told, language);
     auto archive = zip_archive::make(told.until);
     if (!archive) return archive.error();
     const exporting::ooxml::package package = format == download_format::slides
         ? exporting::results_presentation(in, told)
         : exporting::word_document(in,
-              format == download_format::progress ? exporting::progress_report(in, told, day)
+              format == download_format::progress ? exporting::progress_report(in, told)
                                                   : exporting::strategy_of(in, told, document_kind_of(told, format)));
     for (const auto& [name, content] : package.parts) archive->add(name, content);
     for (const auto& [name, parts] : package.workbooks) {
@@ -274,12 +324,12 @@ boost::system::result<platform::file> make_hand_over(
 
 boost::system::result<platform::file> make_illustrated(
     const entry_pass& entries, download_format format, const download_terms& on) {
-    auto told = minutes_with_images(entries, format);
+    auto told = minutes_with_images(entries, format, on.plan);
     if (!told) return told.error();
     if (format == download_format::slides || format == download_format::hand_over)
         if (const auto failed = add_slide_images(entries.from, *told)) return failed;
-    if (on.as_adopted) exporting::omit_progress(told->strategy);
-    if (is_office_document(format)) return make_document(*told, format, on.language, on.day);
+    if (on.name_suffix) on.name_suffix(file_name_suffix(*told, format, on.language));
+    if (is_office_document(format)) return make_document(*told, format, on.language);
     if (format == download_format::hand_over) return make_hand_over(entries, *told, on.signer);
     auto file = platform::file::scratch();
     if (!file) return file.error();
@@ -338,19 +388,6 @@ int replay_share(download_format format) {
     return 99;
 }
 
-// If the participant list is damaged, the files show card numbers.
-boost::system::error_code name_card_holders(const log::event_log& from, exporting::chronicle& folded) {
-    if (!folded.state().has_cards()) return {};
-    const auto listed = read_roster(from, folded.state().code());
-    if (!listed)
-        return listed.error() == boost::system::errc::illegal_byte_sequence ? boost::system::error_code()
-                                                                            : listed.error();
-    exporting::card_holders holders;
-    for (const exporting::roster_row& row : listed->rows) holders[row.card] = {row.name, row.is_present};
-    folded.set_card_holders(std::move(holders));
-    return {};
-}
-
 // 0 if the log cannot be read, which the replay then reports.
 entry_number stored_entries(const log::event_log& from, const std::string& code) {
     const auto records = from.workshops();
@@ -363,10 +400,7 @@ entry_number stored_entries(const log::event_log& from, const std::string& code)
 
 std::span<const download_kind> download_kinds() { return kinds; }
 
-bool is_report_day(std::string_view day) {
-    const std::string time = std::string(day) + "T00:00:00Z";
-    return from_iso(time) > 0 && to_iso(from_iso(time)) == time;
-}
+boost::system::error_code unknown_plan_number() { return make_error_code(boost::system::errc::argument_out_of_domain); }
 
 const download_kind* download_at(std::string_view path) {
     const auto found = std::ranges::find(kinds, path, &download_kind::path);

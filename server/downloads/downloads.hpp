@@ -5,6 +5,7 @@
 #include "server/disclosure/download_audience.hpp"
 #include "server/platform/file.hpp"
 #include "server/log/event_log.hpp"
+#include "server/downloads/plan_choice.hpp"
 
 #include <sawt/agenda_json.hpp>
 #include <sawt/signed_note.hpp>
@@ -61,7 +62,8 @@ std::span<const download_kind> download_kinds();
 const download_kind* download_at(std::string_view path);
 const download_kind* download_named(std::string_view name);
 
-bool is_report_day(std::string_view day);
+// What make_download gives if the chosen version or report does not exist.
+boost::system::error_code unknown_plan_number();
 
 struct download_terms {
     std::string language;  // of the report and of the sheets, as far as the workshop has it; the hand-over has each of
@@ -74,10 +76,12 @@ struct download_terms {
     agenda_copy as = agenda_copy::as_template;    // of the agenda
     std::optional<char> delimiter{};              // of the CSV file, in place of the language's
     std::function<void(int percent)> progress{};  // called with rising values, and with 100 once the file is complete
-    bool as_adopted = false;                      // of the report and the Word file: without later status and news
+    plan_choice plan{};                           // for which plan_choice_problem finds none
     bool has_annex = true;                        // of the report: the material for auditors
-    std::string day{};                            // of the progress report, as "2028-03-15"; "" for today
     std::function<void(std::uint64_t count)> hidden_texts{};  // called if the file has a signed log with any
+
+    // Called with what the file's name needs before its extension, such as "-version-2-ar".
+    std::function<void(const std::string& suffix)> name_suffix{};
 };
 
 // Blocks.

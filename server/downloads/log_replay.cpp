@@ -7,8 +7,6 @@
 
 namespace sawt::hall {
 
-namespace {
-
 boost::system::error_code replay_first(const log::event_log& from, const std::string& code, std::uint64_t entries,
     exporting::chronicle& into, progress_meter* progress) {
     bool is_valid = true;
@@ -20,8 +18,6 @@ boost::system::error_code replay_first(const log::event_log& from, const std::st
     if (into.needs_newer_version()) return log::needs_newer_version();
     return is_valid ? boost::system::error_code() : make_error_code(boost::system::errc::illegal_byte_sequence);
 }
-
-}  // namespace
 
 boost::system::error_code replay_all(
     const log::event_log& from, const std::string& code, exporting::chronicle& into, progress_meter* progress) {

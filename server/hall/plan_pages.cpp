@@ -34,8 +34,12 @@ std::optional<exporting::report> plan_pages::page(
     const auto now =
         std::chrono::floor<std::chrono::seconds>(std::chrono::system_clock::now().time_since_epoch()).count();
     if (std::string day = exporting::local_day(says, now); last.entry != of.last_entry() || last.day != day) {
-        const exporting::strategy_record record{head.code, head.title, head.is_sample, published->paper,
-            published->held, published->attendance, of.plan(), head.look, head.rules.cards, first_language, now};
+        plan_query query = version.as_adopted ? of.adopted_query() : plan_query{};
+        query.utc_offset = platform::local_offset(now);
+        exporting::strategy_record record{head.code, head.title, head.is_sample, published->paper, published->held,
+            published->attendance, of.plan(exporting::assessed_at(query, now)), head.look, head.rules.cards,
+            first_language, !query.has_progress};
+        if (record.plan.is_version) record.attendance = record.plan.attendance;
         const exporting::strategy told = exporting::public_strategy(says, record, version);
         last = {of.last_entry(), exporting::strategy_page(says, told, plan_fonts), std::move(day)};
     }

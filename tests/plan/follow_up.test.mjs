@@ -12,6 +12,7 @@ import { connect, Facilitator } from '../support/client.mjs';
 import { need } from '../support/packages.mjs';
 import { runAsync, scratchFolder } from '../support/program.mjs';
 import { Server } from '../support/server.mjs';
+import { changesOf, projectsOf, readRegister, record } from './register.mjs';
 import { written } from './strategy_day.mjs';
 import { DAY_MS, news, trackedDay } from './tracked_day.mjs';
 import { paragraphsOf, unzipped } from './word_file.mjs';
@@ -49,7 +50,7 @@ async function wordTable(lang, heading) {
   return rows;
 }
 
-test('page, report, Word file and command line give the plan as adopted, without status and news', async () => {
+test('without an approval, the plan as adopted has no status and news, and claims no approval', async () => {
   const { code, folder } = day.running,
     current = await planPage('en'),
     [, link] = current.match(/class="other-version"><a href="([^"]*)"/),
@@ -64,10 +65,13 @@ test('page, report, Word file and command line give the plan as adopted, without
     String(unzipped(await day.file('plan.docx?lang=en&as=adopted')).get('word/document.xml')),
     (await exported('--format', 'report')).stdout,
   ].map(textOf)) {
-    assert.ok(text.includes('This is the plan as it was adopted') && text.includes(written[1][0].step));
+    assert.ok(text.includes('No approval of the plan is on record') && text.includes(written[1][0].step));
     assert.doesNotMatch(text, new RegExp(`In progress|Overdue|${news.other}`));
   }
-  assert.match((await exported('--format', 'csv')).stderr, /--as adopted needs --format plan or report/);
+  assert.match(
+    (await exported('--format', 'csv')).stderr,
+    /--as adopted needs --format strategy, preview, plan, report or slides/,
+  );
 });
 
 test('a year later, page, report, ZIP, Word file and workbook agree on statuses, overdue projects and the timeline', async () => {
@@ -134,9 +138,10 @@ test('the day’s check code still proves the votes, and the recount keeps the g
 
 test('the French plan marks what is not translated, and the Arabic plan keeps its words', async () => {
   const [french, arabic] = [await wordTable('fr', 'Avancement'), await wordTable('ar', 'سير التنفيذ')];
-  assert.deepEqual([french[0][1], french[0][4]], [['Acheter un appareil d’essai'], [news.french]]);
+  assert.deepEqual([french[0][1].slice(0, -1), french[0][4]], [['Acheter un appareil d’essai'], [news.french]]);
+  assert.match(french[0][1].at(-1), /^Modifié par les organisateurs\s: Responsable, Coût estimé, Indicateur/);
   assert.deepEqual(french[2][4], [news.other, 'non traduit']);
-  assert.deepEqual([arabic[0][1], arabic[0][4]], [[written[1][0].what], [news.first]]);
+  assert.deepEqual([arabic[0][1].slice(0, -1), arabic[0][4]], [[written[1][0].what], [news.first]]);
   assert.match(await planPage('fr'), /تأخر التمويل<\/bdi><small data-untranslated>non traduit/);
   assert.doesNotMatch(await planPage('ar'), /<small data-untranslated/);
 });
@@ -165,6 +170,9 @@ test('on request, an annex has every original value beside the present one', asy
 });
 
 test('the plan page notices that a deadline has passed, without a new entry', async () => {
+  // Only a project in the plan can be overdue, and the room did not select this one.
+  const { id } = projectsOf(await readRegister(day.running)).find(({ number }) => number === '1.2');
+  await record(day.running, { changes: changesOf({ subject: id }, { included: 'on' }) });
   assert.match(totalsIn(await planPage('en')), /Overdue: 1$/);
   shim.setClock(380 * DAY_MS);
   assert.match(totalsIn(await planPage('en')), /Overdue: 2$/);

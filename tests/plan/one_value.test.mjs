@@ -26,13 +26,6 @@ async function documentsOf(day) {
   return Object.entries(texts).map(([name, text]) => [name, text.replace(/\p{Cf}|(?<=\d),(?=\d{3})/gu, '')]);
 }
 
-/** The progress report gives costs only once some spending is recorded. */
-async function recordSpending(day) {
-  const [{ projects }] = JSON.parse(await day.file('projects')).workshops,
-    { item, round, id, base } = projects.findLast((one) => one.selected);
-  await day.desk.act('project', { item, round, option: id, base, set: { spent: '7' } });
-}
-
 /** Asserts that each of `sources` states the fact, and that no document states it with another value. */
 function assertOneValue(documents, fact, patterns, expected, sources) {
   const found = documents.flatMap(([name, text]) =>
@@ -51,6 +44,7 @@ function assertOneValue(documents, fact, patterns, expected, sources) {
 }
 
 const WORD_FILES = ['plan', 'strategy', 'minutes'];
+const TOTAL = [/total for [^:]*: (\d+)/g, /^\| {2}\| Total \| (\d+)/gm];
 const ATTENDANCE = [/Participants:? (\d+)/g, /(\d+) people took part/g];
 
 /** A vote's ballots, and out of how many, in tables and under charts. They are found by its check code. */
@@ -63,7 +57,6 @@ for (const seed of SEEDS)
   test(`all outputs agree on the people and the money (seed ${seed})`, async (t) => {
     const cast = castOf(seed),
       day = await holdDay(t, cast);
-    await recordSpending(day);
     const documents = await documentsOf(day),
       comparison = JSON.parse(await day.file('comparison.json')),
       results = JSON.parse(await day.file('results')),
@@ -113,7 +106,7 @@ for (const seed of SEEDS)
     const total = cast.costs['1-1'] + cast.costs['2-1'],
       [{ projects }] = JSON.parse(await day.file('projects')).workshops,
       selected = projects.filter((one) => one.selected);
-    assertOneValue(documents, 'the total', [/total for [^:]*: (\d+)/g, /^\| {2}\| Total \| (\d+)/gm], total, [
+    assertOneValue(documents, 'the total', TOTAL, total, [
       'report',
       'slides',
       'plan page',
@@ -127,7 +120,7 @@ for (const seed of SEEDS)
       ['1-1', '2-1'].map((id) => [id, cast.costs[id]]),
     );
 
-    // A head count replaces the number everywhere, and a dropped project gives one second total.
+    // A head count replaces the number everywhere, and a dropped project leaves the total.
     const [{ item, round, id, base }] = selected;
     await day.desk.act('agenda', { what: { head_count: cast.people + 7 } });
     await day.desk.act('project', { item, round, option: id, base, set: { status: 'dropped' } });
@@ -140,7 +133,7 @@ for (const seed of SEEDS)
       ...WORD_FILES,
     ]);
     assertOneValue(later, 'those without a device', [/Present without a device \| (\d+)/g], 7, WORD_FILES);
-    assertOneValue(later, 'the remaining total', [/dropped since, it is (\d+)/g], cast.costs['2-1'], [
+    assertOneValue(later, 'the remaining total', TOTAL, cast.costs['2-1'], [
       'report',
       'slides',
       'plan page',

@@ -35,11 +35,22 @@ void translate_lines(const voice& in, std::string& text) {
     text = joined(lines, "\n");
 }
 
+template <class Indicator> void translate_measure(const voice& in, Indicator& of) {
+    translate_lines(in, of.unit);
+    of.baseline_words = in.translation(of.baseline_words);
+    for (indicator_target& one : of.targets) one.words = in.translation(one.words);
+    if (auto& due = of.assessment.target) due->words = in.translation(due->words);
+}
+
 void translate_details(const voice& in, plan_details& details, const std::string& first_indicator = "") {
     translate_lines(in, details.description);
     translate_lines(in, details.risks);
     for (plan_indicator& one : details.indicators) {
-        for (std::string* text : {&one.name, &one.unit, &one.source}) translate_lines(in, *text);
+        for (std::string* text : {&one.name, &one.source}) translate_lines(in, *text);
+        translate_measure(in, one);
+        if (one.approved) translate_measure(in, *one.approved);
+        for (indicator_record& record : one.records) record.note = in.translation(record.note);
+        if (one.latest) one.latest->note = in.translation(one.latest->note);
         if (one.name.empty() && one.id == first_indicator_id) one.name = first_indicator;
     }
     std::erase_if(details.indicators, [](const plan_indicator& one) { return one.name.empty(); });
@@ -51,11 +62,12 @@ void translate_details(const voice& in, plan_details& details, const std::string
 void translate_added(const voice& in, strategy_plan& plan) {
     for (std::string* text : {&plan.added.vision, &plan.added.background, &plan.added.governance})
         translate_lines(in, *text);
+    if (plan.period) translate_lines(in, plan.period->narrative);
     translate_details(in, plan.added.goal);
-    for (plan_objective& objective : plan.objectives) {
+    for_each_priority(plan, [&](plan_objective& objective) {
         translate_details(in, objective.details);
         for (plan_project& one : objective.projects) translate_details(in, one.details, one.sign);
-    }
+    });
 }
 
 std::vector<strategy_part> prose_parts(std::string title, int level, const std::string& text) {

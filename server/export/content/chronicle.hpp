@@ -82,6 +82,9 @@ public:
     // The hashes of all images that the agenda has referred to at some time.
     const std::set<std::string>& images() const { return images_; }
 
+    // See workshop::take_later_wording. Add no lines afterwards.
+    void take_later_wording(const chronicle& later) { state_.take_later_wording(later.state_); }
+
     // The log goes on after this, and what follows may not be given away yet (workshop::last_public).
     void end_early() { ends_early_ = true; }
     bool ends_early() const { return ends_early_; }

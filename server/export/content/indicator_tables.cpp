@@ -4,59 +4,29 @@
 #include "server/export/content/strategy_parts.hpp"
 #include "server/export/html.hpp"
 #include "server/export/words.hpp"
+#include "server/export/content/indicator_text.hpp"
 
 #include <algorithm>
 #include <numeric>
+#include <utility>
 
 namespace sawt::exporting {
 
 namespace {
 
-bool is_percentage(const plan_indicator& of) { return of.unit == "%" || of.unit == "\u066a"; }
-
-// Any other unit goes in brackets, so that it need not agree with each number.
-std::string unit_suffix(const plan_indicator& of) {
-    return of.unit.empty() || is_percentage(of) ? "" : " (" + isolated(of.unit) + ")";
+bool has_figures(const plan_indicator& of) {
+    return of.baseline || of.is_baseline_withheld || !of.baseline_words.empty() || !of.targets.empty() ||
+        !of.records.empty() || of.approved;
 }
 
-std::string indicator_label(const plan_indicator& of) {
-    const std::string unit = unit_suffix(of);
-    return unit.empty() ? of.name : isolated(of.name) + unit;
+strategy_cell result_level_cell(const voice& in, const framework_result& of) {
+    return {of.level, of.is_dropped ? std::string(in(words::report_dropped)) : ""};
 }
 
-std::string figure_text(const voice& in, const plan_indicator& of, const rational& value) {
-    return is_percentage(of) ? in.percent(to_decimal(value)) : in.number(value);
-}
-
-strategy_cell dated_figure(
-    const voice& in, const plan_indicator& of, const std::optional<rational>& value, std::string_view date) {
-    std::string when = month_or_year_text(in, date);
-    return value ? strategy_cell{figure_text(in, of, *value), std::move(when)} : strategy_cell{std::move(when), ""};
-}
-
-std::string baseline_figure(const voice& in, const plan_indicator& of, const rational& baseline) {
-    const std::string figure = figure_text(in, of, baseline);
-    return of.is_baseline_withheld ? in(words::indicator_confidential, figure) : figure;
-}
-
-strategy_cell baseline_cell(const voice& in, const plan_indicator& of) {
-    if (of.baseline) return {baseline_figure(in, of, *of.baseline), month_or_year_text(in, of.baseline_date)};
-    return of.is_baseline_withheld ? plain_cell(std::string(in(words::indicator_withheld))) : strategy_cell{};
-}
-
-strategy_cell target_cell(const voice& in, const plan_indicator& of) {
-    return dated_figure(in, of, of.target, of.target_date);
-}
-
-strategy_cell latest_cell(const voice& in, const plan_indicator& of) {
-    return of.readings.empty() ? strategy_cell{}
-                               : dated_figure(in, of, of.readings.back().value, of.readings.back().month);
-}
-
-// A negative share would read as a reduction that was achieved.
-strategy_cell progress_cell(const voice& in, const std::optional<rational>& share) {
-    if (!share) return {};
-    return plain_cell(*share < 0 ? std::string(in(words::indicator_setback)) : in.percent(to_percent(*share)));
+// The widest column has the note on the latest reading.
+strategy_cell with_latest_remarks(const voice& in, strategy_cell cell, const plan_indicator& of) {
+    const std::string remarks = of.latest ? reading_remarks(in, *of.latest) : "";
+    return with_note(std::move(cell), remarks.empty() ? "" : in(words::pair, in(words::plan_note), remarks));
 }
 
 // The other columns share the width.
@@ -76,27 +46,15 @@ void drop_empty_columns(strategy_table& table) {
 
 }  // namespace
 
-std::string target_text(const voice& in, const plan_indicator& of) {
-    std::string figures;
-    if (of.target)
-        figures = of.baseline
-            ? in(words::target_from_to, baseline_figure(in, of, *of.baseline), figure_text(in, of, *of.target))
-            : figure_text(in, of, *of.target);
-    if (!figures.empty()) figures += unit_suffix(of);
-    if (of.target_date.empty()) return figures;
-    const std::string date = month_or_year_text(in, of.target_date);
-    return figures.empty() ? in(words::period_until, date) : in(words::target_by, figures, date);
-}
-
-strategy_table indicator_table(const voice& in, const std::vector<plan_indicator>& all) {
+strategy_table indicator_table(const voice& in, const strategy_plan& plan, const std::vector<plan_indicator>& all) {
     strategy_table table = table_part(in, words::indicators,
         {words::indicator, words::indicator_baseline, words::indicator_latest, words::indicator_target,
-            words::indicator_source},
-        {34, 14, 14, 14, 24})
+            words::indicator_progress, words::indicator_source},
+        {30, 14, 14, 20, 18, 22})
                                .table;
     for (const plan_indicator& one : all)
-        table.rows.push_back({plain_cell(indicator_label(one)), baseline_cell(in, one), latest_cell(in, one),
-            target_cell(in, one), plain_cell(one.source)});
+        table.rows.push_back({with_latest_remarks(in, indicator_cell(in, one), one), baseline_cell(in, one),
+            latest_cell(in, one), target_cell(in, one), assessment_cell(in, plan, one), plain_cell(one.source)});
     drop_empty_columns(table);
     return table;
 }
@@ -111,10 +69,12 @@ std::vector<framework_result> framework_results(const voice& in, const strategy_
     for (const plan_objective& objective : plan.objectives) {
         ++number;
         if (!objective.annulled.empty()) continue;
-        all.push_back({in(words::framework_outcome, in.number(number)), in.text(objective.text), &objective.details});
+        all.push_back({in(words::framework_outcome, in.number(number)), in.text(objective.text), &objective.details,
+            false, objective.is_dropped_by_room});
         for (const plan_project& one : objective.projects)
             if (one.is_planned)
-                all.push_back({in(words::framework_output, in.digits(one.number)), one.what, &one.details, true});
+                all.push_back({in(words::framework_output, in.digits(one.number)), one.what, &one.details, true,
+                    !one.is_active()});
     }
     return all;
 }
@@ -123,18 +83,17 @@ strategy_part framework_part(const voice& in, const strategy_plan& plan) {
     strategy_part part = table_part(in, words::document_framework,
         {words::framework_level, words::framework_result, words::indicator, words::indicator_baseline,
             words::indicator_target, words::indicator_source, words::risks},
-        {10, 19, 19, 9, 10, 14, 19});
+        {10, 18, 18, 9, 14, 13, 18});
     bool has_more_than_names = false;
     for (const framework_result& result : framework_results(in, plan)) {
         std::vector<plan_indicator> indicators = result.details->indicators;
         has_more_than_names = has_more_than_names || !indicators.empty() || !result.details->risks.empty();
         if (indicators.empty()) indicators.emplace_back();
         for (const plan_indicator& one : indicators) {
-            auto& row =
-                part.table.rows.emplace_back(std::vector<strategy_cell>{{}, {}, plain_cell(indicator_label(one)),
-                    baseline_cell(in, one), target_cell(in, one), plain_cell(one.source), {}});
+            auto& row = part.table.rows.emplace_back(std::vector<strategy_cell>{{}, {}, indicator_cell(in, one),
+                baseline_cell(in, one), target_cell(in, one), plain_cell(one.source), {}});
             if (&one != indicators.data()) continue;
-            row[0].text = result.level;
+            row[0] = result_level_cell(in, result);
             row[1].text = result.text;
             row[0].is_strong = row[1].is_strong = !result.is_project;
             row.back().text = result.details->risks;
@@ -149,15 +108,31 @@ strategy_part targets_part(const voice& in, const strategy_plan& plan) {
     strategy_part part = table_part(in, words::indicators,
         {words::framework_level, words::indicator, words::indicator_baseline, words::indicator_latest,
             words::indicator_target, words::indicator_progress},
-        {14, 31, 13, 13, 13, 16});
+        {13, 22, 12, 15, 21, 17});
     for (const framework_result& result : framework_results(in, plan))
         for (const plan_indicator& one : result.details->indicators) {
-            const bool has_baseline = one.baseline || one.is_baseline_withheld;
-            if (!has_baseline && !one.target && one.target_date.empty() && one.readings.empty()) continue;
-            const auto share = one.progress();
-            part.table.rows.push_back({plain_cell(result.level), {indicator_label(one), result.text},
-                baseline_cell(in, one), latest_cell(in, one), target_cell(in, one), progress_cell(in, share)});
-            if (share && part.notes.empty()) part.notes.emplace_back(in(words::indicator_progress_is));
+            if (!has_figures(one)) continue;
+            part.table.rows.push_back({result_level_cell(in, result),
+                with_latest_remarks(
+                    in, with_note(indicator_cell(in, one), result.text.empty() ? "" : isolated(result.text)), one),
+                baseline_cell(in, one), latest_cell(in, one), target_cell(in, one), assessment_cell(in, plan, one)});
+            if (one.assessment.progress && part.notes.empty())
+                part.notes.emplace_back(in(words::indicator_progress_is));
+        }
+    drop_empty_columns(part.table);
+    return part;
+}
+
+strategy_part readings_part(const voice& in, const strategy_plan& plan) {
+    strategy_part part = table_part(in, words::readings_title,
+        {words::indicator, words::report_date, words::reading_value, words::plan_note}, {26, 22, 27, 25});
+    for (const framework_result& result : framework_results(in, plan))
+        for (const plan_indicator& one : result.details->indicators) {
+            if (one.latest && one.records.size() == 1) continue;
+            strategy_cell name{indicator_cell(in, one).text, result.level};
+            for (const indicator_record& record : one.records)
+                part.table.rows.push_back({std::exchange(name, {}), plain_cell(month_or_year_text(in, record.date)),
+                    plain_cell(reading_text(in, one, record)), plain_cell(reading_remarks(in, record))});
         }
     drop_empty_columns(part.table);
     return part;

@@ -179,12 +179,6 @@ void demote_unused_priorities(minutes& told) {
     }
 }
 
-strategy_plan plan_for_reader(const workshop& state, disclosure::audience reader) {
-    strategy_plan plan = disclosure::sees_plan_content(state, reader) ? plan_of(state) : plan_of(state, {});
-    disclosure::withhold_sensitive_baselines(state, plan, reader);
-    return plan;
-}
-
 // A working group's theme may have been hidden since the event.
 std::vector<result_event> history_without_hidden_text(const chronicle& of) {
     std::vector<result_event> history = of.history();
@@ -236,22 +230,26 @@ const decision* minutes::of(std::string_view item) const {
     return found == decisions.end() ? nullptr : &*found;
 }
 
-strategy_record strategy_record_of(const workshop& of, utc_seconds now, disclosure::audience reader) {
+std::string day_at(utc_seconds at, std::int64_t utc_offset) { return to_iso(at + utc_offset).substr(0, 10); }
+
+plan_query assessed_at(plan_query query, utc_seconds now) {
+    if (query.has_progress) query.today = day_at(now, query.utc_offset);
+    return query;
+}
+
+strategy_record strategy_record_of(
+    const workshop& of, utc_seconds now, disclosure::audience reader, const plan_source& source) {
     strategy_record told{of.code(), of.plan().title, of.plan().sample, of.plan().paper, 0, attendance_of(of),
-        plan_for_reader(of, reader), of.plan().look, of.has_cards(),
-        of.plan().languages.empty() ? "" : of.plan().languages.front(), now};
+        disclosure::exported_plan(source.later != nullptr ? *source.later : of, reader, assessed_at(source.query, now)),
+        of.plan().look, of.has_cards(), of.plan().languages.empty() ? "" : of.plan().languages.front(),
+        !source.query.has_progress};
     for (const auto& it : of.items())
         for (const vote_round& round : it->rounds)
             if (round.opened != 0 && (told.held == 0 || round.opened_at < told.held)) told.held = round.opened_at;
     return told;
 }
 
-void omit_progress(strategy_record& told) {
-    told.omits_progress = told.plan.is_tracked;
-    told.plan = without_progress(std::move(told.plan));
-}
-
-minutes minutes_of(const chronicle& of, utc_seconds now, disclosure::audience reader) {
+minutes minutes_of(const chronicle& of, utc_seconds now, disclosure::audience reader, const plan_source& source) {
     const workshop& state = of.state();
     minutes told;
     told.code = state.code();
@@ -259,7 +257,7 @@ minutes minutes_of(const chronicle& of, utc_seconds now, disclosure::audience re
     told.until = of.until();
     told.entries = state.last();
     told.root = to_hex(state.root());
-    told.strategy = strategy_record_of(state, std::max(now, of.until()), reader);
+    told.strategy = strategy_record_of(state, std::max(now, of.until()), reader, source);
     if (told.strategy.attendance.basis == attendance_basis::cards)
         told.strategy.checked_in_without_card = of.checked_in_without_card();
     if (!state.plan().groups.empty()) told.joined = joined_groups(state, told.strategy.attendance);

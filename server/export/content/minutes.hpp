@@ -114,16 +114,24 @@ struct strategy_record {
     branding look{};
     bool has_cards = false;                     // a helper's name is then "#7" for a card without a listed holder
     std::string language{};                     // the workshop's first
-    utc_seconds now = 0;                        // decides what is overdue
-    bool omits_progress = false;                // some was recorded, and the plan is shown as adopted
+    bool omits_progress = false;                // the plan was asked for without it
     std::uint64_t checked_in_without_card = 0;  // in addition to `attendance`; 0 with a head count
 };
 
-strategy_record strategy_record_of(
-    const workshop& of, utc_seconds now, disclosure::audience reader = disclosure::audience::organiser);
+// Which plan the documents show.
+struct plan_source {
+    plan_query query{};
+    const workshop* later = nullptr;  // the whole log, if the minutes end at the entry of a version or report
+};
 
-// Leaves the plan as it was adopted.
-void omit_progress(strategy_record& told);
+// The local day, as in "2028-03-15".
+std::string day_at(utc_seconds at, std::int64_t utc_offset);
+
+// Sets `today`. A plan without progress is not assessed, because all its targets would seem unmeasured.
+plan_query assessed_at(plan_query query, utc_seconds now);
+
+strategy_record strategy_record_of(const workshop& of, utc_seconds now,
+    disclosure::audience reader = disclosure::audience::organiser, const plan_source& source = {});
 
 // 7 for "#7"; 0 for any other name.
 std::uint32_t card_in_name(std::string_view name);
@@ -158,8 +166,8 @@ struct minutes {
 };
 
 // Projects are overdue as of `now`, or else as of the last entry. `reader` decides on plan content and totals.
-minutes minutes_of(
-    const chronicle& of, utc_seconds now = 0, disclosure::audience reader = disclosure::audience::organiser);
+minutes minutes_of(const chronicle& of, utc_seconds now = 0,
+    disclosure::audience reader = disclosure::audience::organiser, const plan_source& source = {});
 
 // A number of a result: whole, "p/q", or one that is not exact and for showing only. Nothing where there is none.
 std::optional<rational> number_in(const nlohmann::json& value);

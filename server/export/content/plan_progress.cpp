@@ -4,6 +4,9 @@
 #include "server/export/content/strategy_parts.hpp"
 #include "server/export/text_direction.hpp"
 #include "server/export/words.hpp"
+#include "server/export/content/indicator_text.hpp"
+#include "server/export/content/plan_changes.hpp"
+#include "server/export/content/strategy_content.hpp"
 
 #include <algorithm>
 #include <set>
@@ -14,12 +17,10 @@ namespace {
 
 std::vector<const plan_project*> followed_projects(const strategy_plan& plan) {
     std::vector<const plan_project*> all;
-    for (const plan_objective& objective : plan.objectives)
-        for (const plan_project& one : objective.projects)
-            if (is_followed(plan, one)) all.push_back(&one);
-    for (const plan_objective& priority : plan.not_adopted)
+    for_each_priority(plan, [&](const plan_objective& priority) {
         for (const plan_project& one : priority.projects)
-            if (!one.timeline.empty()) all.push_back(&one);
+            if (is_followed(plan, one)) all.push_back(&one);
+    });
     return all;
 }
 
@@ -30,6 +31,21 @@ strategy_cell status_cell(const voice& in, project_status status) {
 strategy_cell project_cell(const plan_project& project) {
     const std::string& number = project.number.empty() ? project.id : project.number;
     return {project.what.empty() ? number : project.what, ""};
+}
+
+bool is_in_period(const voice& in, const plan_period& period, const project_update& update) {
+    return update_day(in, update) >= period.from || (period.previous && update.entry > period.previous->entry);
+}
+
+std::string project_concerns(const voice& in, const strategy_plan& plan, const plan_project& of) {
+    std::vector<std::string> texts;
+    if (is_late(plan, of))
+        texts = {std::string(in(words::report_overdue)), in(words::pair, in(words::plan_by), due_text(in, of.by)),
+            of.approved ? approved_note(in, due_text(in, of.approved->by), due_text(in, of.by)) : ""};
+    if (plan.period && of.is_overspent())
+        texts.push_back(in(words::spending_over, money_text(in, rational(*of.spent), plan.money),
+            cost_text(in, *of.cost, plan.money)));
+    return joined_nonempty(std::move(texts), " · ");
 }
 
 bool has_language(const local_text& text, std::string_view language) {
@@ -96,27 +112,56 @@ std::string latest_news_text(const voice& in, const plan_project& project) {
     return latest == project.timeline.rend() ? "" : news_text(in, *latest);
 }
 
-strategy_part progress_part(const voice& in, const strategy_plan& plan, utc_seconds now) {
-    const std::string today = local_day(in, now);
+bool is_late(const strategy_plan& plan, const plan_project& project) {
+    return plan.is_tracked && project.is_active() && is_overdue(project, plan.today);
+}
+
+std::string update_day(const voice& in, const project_update& update) {
+    return update.day.empty() ? local_day(in, update.at) : update.day;
+}
+
+strategy_cell targets_met_cell(const voice& in, const strategy_plan& plan) {
+    if (plan.totals.targets_due == 0) return {};
+    return {in(words::n_of_m, in.number(plan.totals.targets_met), in.number(plan.totals.targets_due)),
+        std::string(in(plan.version ? words::progress_approved_met : words::progress_met))};
+}
+
+strategy_part attention_part(const voice& in, const strategy_plan& plan) {
+    strategy_part part{std::string(in(words::progress_attention)), {}, {}, {}};
+    if (plan.is_version || (!plan.is_tracked && !plan.version)) return part;
+    const auto add = [&](const std::string& name, const std::string& text) {
+        if (!text.empty()) part.points.push_back(name + "\n" + text);
+    };
+    for (const plan_project* one : planned_projects(plan))
+        add(numbered_title(in, *one), project_concerns(in, plan, *one));
+    for (const framework_result& result : framework_results(in, plan))
+        for (const plan_indicator& one : result.details->indicators)
+            if (!result.is_dropped)
+                add(in(words::pair, result.level, isolated(one.name) + unit_suffix(one.unit)), shortfall_text(in, one));
+    return part;
+}
+
+strategy_part progress_part(const voice& in, const strategy_plan& plan) {
     strategy_part part{
-        std::string(in(words::report_progress)), {in(words::report_as_of, due_text(in, today))}, {}, {}, true};
+        std::string(in(words::report_progress)), {in(words::report_as_of, due_text(in, plan.today))}, {}, {}, true};
+    if (const strategy_cell met = targets_met_cell(in, plan); !met.text.empty())
+        part.paragraphs.push_back(in(words::pair, met.beneath, met.text));
     for (const word head :
         {words::number_sign, words::plan_project, words::report_status, words::plan_by, words::report_latest_news})
         part.table.heads.emplace_back(in(head));
-    part.table.widths = {5, 27, 12, 14, 42};
+    part.table.widths = {5, 27, 13, 19, 36};
     std::map<project_status, std::uint64_t> counts;
-    std::uint64_t overdue = 0;
     for (const plan_project* one : followed_projects(plan)) {
         ++counts[one->status()];
         strategy_cell deadline{due_text(in, one->by), ""};
-        if (is_overdue(*one, today)) {
-            ++overdue;
+        if (is_late(plan, *one)) {
             deadline = {.text = std::string(in(words::report_overdue)),
                 .beneath = deadline.text,
                 .missing = true,
                 .status = "overdue"};
         }
-        part.table.rows.push_back({number_cell(in, *one), project_cell(*one), status_cell(in, one->status()), deadline,
+        part.table.rows.push_back({number_cell(in, *one), with_note(project_cell(*one), origin_note(in, *one)),
+            status_cell(in, one->status()), with_note(deadline, deadline_note(in, *one)),
             {latest_news_text(in, *one), ""}});
     }
     const auto add_total = [&](std::string_view status, std::string_view name, std::uint64_t count) {
@@ -125,15 +170,16 @@ strategy_part progress_part(const voice& in, const strategy_plan& plan, utc_seco
     for (const project_status status :
         {project_status::done, project_status::in_progress, project_status::not_started, project_status::dropped})
         add_total(to_text(status), project_status_name(in, status), counts[status]);
-    add_total("overdue", in(words::report_overdue), overdue);
+    add_total("overdue", in(words::report_overdue), plan.totals.overdue);
     return part;
 }
 
-std::vector<project_event> project_events(const strategy_plan& plan) {
+std::vector<project_event> project_events(const voice& in, const strategy_plan& plan) {
     std::vector<project_event> events;
     for (const plan_project* one : followed_projects(plan))
         for (const project_update& update : one->timeline) events.push_back({one, &update});
-    std::ranges::stable_sort(events, std::greater{}, [](const project_event& one) { return one.update->entry; });
+    std::ranges::stable_sort(events, std::greater{},
+        [&](const project_event& one) { return std::pair(update_day(in, *one.update), one.update->entry); });
     return events;
 }
 
@@ -141,10 +187,11 @@ strategy_part timeline_part(const voice& in, const strategy_plan& plan) {
     strategy_part part{std::string(in(words::report_timeline)), {}, {}, {}};
     for (const word head : {words::report_date, words::plan_project, words::report_status, words::report_news})
         part.table.heads.emplace_back(in(head));
-    part.table.widths = {19, 27, 12, 42};
-    for (const auto& [project, update] : project_events(plan))
-        part.table.rows.push_back({{due_text(in, local_day(in, update->at)), ""}, project_cell(*project),
-            status_cell(in, update->status), {news_text(in, *update), ""}});
+    part.table.widths = {22, 27, 13, 38};
+    for (const auto& [project, update] : project_events(in, plan))
+        if (!plan.period || is_in_period(in, *plan.period, *update))
+            part.table.rows.push_back({{due_text(in, update_day(in, *update)), ""}, project_cell(*project),
+                status_cell(in, update->status), {news_text(in, *update), ""}});
     return part;
 }
 

@@ -17,8 +17,20 @@ std::string_view project_status_name(const voice& in, project_status status);
 std::string news_text(const voice& in, const project_update& update);
 std::string latest_news_text(const voice& in, const plan_project& project);
 
-// The totals as of `now`, and each project with its status.
-strategy_part progress_part(const voice& in, const strategy_plan& plan, utc_seconds now);
+// Whether outputs mark it as overdue.
+bool is_late(const strategy_plan& plan, const plan_project& project);
+
+// The day that it describes.
+std::string update_day(const voice& in, const project_update& update);
+
+// "1 of 3", above what that counts. Empty if no target is due.
+strategy_cell targets_met_cell(const voice& in, const strategy_plan& plan);
+
+// The totals, and each project with its status.
+strategy_part progress_part(const voice& in, const strategy_plan& plan);
+
+// A point for each late project and missed target. Only a progress report has overspending, which is never public.
+strategy_part attention_part(const voice& in, const strategy_plan& plan);
 
 struct project_event {
     const plan_project* project;
@@ -26,7 +38,9 @@ struct project_event {
 };
 
 // The updates of all projects, newest first. They point into `plan`.
-std::vector<project_event> project_events(const strategy_plan& plan);
+std::vector<project_event> project_events(const voice& in, const strategy_plan& plan);
+
+// A progress report has those of its period, and earlier ones that the previous report lacked.
 strategy_part timeline_part(const voice& in, const strategy_plan& plan);
 
 // Marks the cells that hold a project's answer or news in another script, without a translation. `plan` is not yet

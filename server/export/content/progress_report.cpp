@@ -1,6 +1,7 @@
-// The progress report: the strategy's summary with the latest readings, status, spending and news.
+// The progress report: key figures, the narrative, what needs attention and what has changed, and then the tables.
 #include "server/export/content/strategy_content.hpp"
 
+#include "server/export/content/plan_changes.hpp"
 #include "server/export/content/plan_progress.hpp"
 #include "server/export/content/strategy_parts.hpp"
 #include "server/export/html.hpp"
@@ -12,57 +13,83 @@ namespace sawt::exporting {
 
 namespace {
 
+strategy_part progress_figures(const voice& in, const strategy_plan& plan) {
+    const plan_totals& totals = plan.totals;
+    strategy_table table{{}, {}, {{}}, table_layout::key_figures};
+    const auto add = [&](std::string figure, std::string_view label) {
+        table.heads.push_back(std::move(figure));
+        table.rows.front().push_back(plain_cell(label));
+    };
+    if (const strategy_cell met = targets_met_cell(in, plan); !met.text.empty()) add(met.text, met.beneath);
+    if (totals.projects > 0)
+        add(in(words::n_of_m, in.number(totals.done), in.number(totals.projects)), in(words::progress_done));
+    const std::string cost = known_cost_text(in, totals.cost, plan.money),
+                      approved = approved_total_note(in, plan, plan.money);
+    if (totals.spent)
+        add(money_text(in, *totals.spent, plan.money),
+            joined_nonempty({std::string(in(words::spending_so_far)),
+                                cost.empty() ? "" : in(words::pair, in(words::plan_cost), cost), approved},
+                "\n"));
+    else if (totals.cost)
+        add(cost, joined_nonempty({std::string(in(words::plan_cost)), approved}, "\n"));
+    if (table.heads.empty()) return {};
+    constexpr int count_width = 28;
+    table.widths.assign(table.heads.size() - 1, count_width);
+    table.widths.push_back(100 - count_width * static_cast<int>(table.widths.size()));
+    return {"", {}, std::move(table), {}};
+}
+
+// Only the costs of active projects are in the column, so that it adds up.
+strategy_cell counted_cost_cell(const voice& in, const plan_project& of, const std::string& money) {
+    const std::string outside(in(of.is_planned ? words::report_dropped : words::document_not_selected));
+    return {of.is_active() ? known_cost_text(in, of.cost, money) : outside, counted_cost_note(in, of, money)};
+}
+
 strategy_part spending_part(const voice& in, const strategy_plan& plan) {
     strategy_part part = table_part(in, words::spending,
-        {words::number_sign, words::plan_project, words::plan_cost, words::spending_so_far}, {6, 48, 26, 20});
-    const auto amount = [&](const rational& spent) { return cost_text(in, {spent, spent}, plan.money); };
-    const auto cost = [&](const std::optional<cost_band>& band) {
-        return band ? cost_text(in, *band, plan.money) : "";
-    };
-    std::vector<const plan_project*> projects;
+        {words::number_sign, words::plan_project, words::plan_cost, words::spending_so_far}, {6, 44, 30, 20});
+    const plan_totals& totals = plan.totals;
+    if (!totals.spent && !totals.cost) return part;
     for_each_priority(plan, [&](const plan_objective& priority) {
         for (const plan_project& one : priority.projects)
-            if (one.is_planned || (one.spent && !one.is_void)) projects.push_back(&one);
+            if (one.is_planned || (one.spent && (!one.is_void || one.approved)))
+                part.table.rows.push_back(
+                    {number_cell(in, one), plain_cell(one.what), counted_cost_cell(in, one, plan.money),
+                        {one.spent ? money_text(in, rational(*one.spent), plan.money) : "", "", one.is_overspent()}});
     });
-    if (std::ranges::none_of(projects, [](const plan_project* one) { return one->spent.has_value(); })) return part;
-    rational total;
-    for (const plan_project* one : projects) {
-        total += one->spent.value_or(0);
-        part.table.rows.push_back({number_cell(in, *one), plain_cell(one->what),
-            plain_cell(one->is_planned ? cost(one->cost) : std::string(in(words::document_not_selected))),
-            plain_cell(one->spent ? amount(*one->spent) : "")});
-    }
     part.table.layout = table_layout::list_with_total;
     part.table.amount_columns = 2;
-    part.table.rows.push_back(
-        {{}, plain_cell(in(words::document_total)), plain_cell(cost(plan.cost)), plain_cell(amount(total))});
-    if (plan.remaining_cost) part.notes.push_back(total_text(in, plan));
+    part.table.rows.push_back({{}, plain_cell(in(words::document_total)),
+        {known_cost_text(in, totals.cost, plan.money), approved_total_note(in, plan, plan.money)},
+        plain_cell(totals.spent ? money_text(in, *totals.spent, plan.money) : "")});
+    if (totals.spent_on_dropped > 0)
+        part.notes.push_back(in(words::spending_outside, money_text(in, totals.spent_on_dropped, plan.money)));
+    if (totals.uncosted > 0 && totals.cost) part.notes.push_back(total_text(in, plan));
     return part;
 }
 
 }  // namespace
 
-strategy progress_report(const voice& in, const minutes& told, std::string_view day) {
-    strategy all = strategy_of(in, told.strategy, false);
-    utc_seconds now = told.strategy.now;
-    if (!day.empty()) {
-        const utc_seconds last_second = from_iso(std::string(day) + "T23:59:59Z");
-        now = last_second - (in.local(last_second) - last_second);
-    }
-    const std::string today = local_day(in, now);
-    strategy_plan plan = as_of(plan_in_language(in, told.strategy), today.substr(0, 7), now + 1);
+strategy progress_report(const voice& in, const minutes& told) {
+    strategy all = strategy_heading_of(in, told.strategy);
+    strategy_plan plan = plan_in_language(in, told.strategy);
     plan.is_tracked = true;
-    all.kind = in(words::progress_report);
-    all.held = in(words::report_as_of, due_text(in, today));
+    const plan_period period = plan.period.value_or(plan_period{.to = plan.today});
+    all.kind = all.edition.label;
+    all.held = period.from.empty() || period.from >= period.to ? in(words::report_as_of, due_text(in, period.to))
+                                                               : period_text(in, period.from, period.to);
     all.logos = logos_of(in, told.plan.look, told.images);
     all.has_cover_page = false;
-    all.parts = {progress_part(in, plan, now), targets_part(in, plan), spending_part(in, plan),
-        funding_sources_part(in, plan), timeline_part(in, plan)};
-    all.parts.front().paragraphs.clear();
-    all.parts.back().title = in(words::document_updates);
-    std::erase_if(all.parts, [](const strategy_part& one) { return one.table.rows.empty(); });
-    all.parts.insert(all.parts.begin(), strategy_part{});
-    all.parts.front().callout = vision_cell(in, plan);
+
+    strategy_part projects = progress_part(in, plan), updates = timeline_part(in, plan);
+    projects.title = in(words::objective_projects);
+    projects.paragraphs.clear();
+    updates.title = in(words::document_updates);
+    all.parts = {progress_figures(in, plan)};
+    append_parts(all.parts, prose_parts("", 1, period.narrative));
+    append_filled(all.parts,
+        {attention_part(in, plan), revisions_part(in, plan), corrections_part(in, plan), targets_part(in, plan),
+            projects, spending_part(in, plan), funding_sources_part(in, plan), readings_part(in, plan), updates});
     if (told.ends_early) all.warning = in(words::ends_early, in.number(told.entries));
     if (in.language() != told.strategy.language) mark_untranslated(in, told.strategy.plan, all.parts);
     return all;

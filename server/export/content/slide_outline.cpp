@@ -12,6 +12,7 @@
 #include "server/export/text_length.hpp"
 #include "server/export/content/reasons_text.hpp"
 #include "server/export/content/strategy_content.hpp"
+#include "server/export/content/plan_changes.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -179,6 +180,7 @@ void add_plan_tables(const voice& in, const strategy_plan& plan, std::vector<out
     projects.table.widths = {6, 32, 20, 16, 26};
     to.emplace_back(adopted_priorities(in, plan));
     to.emplace_back(std::move(projects));
+    to.emplace_back(revisions_part(in, plan));
     if (strategy_part request = funding_request_part(in, plan); !request.points.empty()) {
         request.points.insert(request.points.begin(), request.paragraphs.begin(), request.paragraphs.end());
         to.emplace_back(presenter_slide{request.title, joined(request.points, "\n"), std::nullopt});
@@ -190,7 +192,7 @@ void add_plan_tables(const voice& in, const strategy_plan& plan, std::vector<out
 }  // namespace
 
 slide_outline slide_outline_of(const voice& in, const minutes& told) {
-    slide_outline outline{strategy_of(in, told.strategy, false)};
+    slide_outline outline{strategy_heading_of(in, told.strategy)};
     outline.cover.logos = logos_of(in, told.plan.look, told.images);
     if (told.ends_early) outline.cover.warning = in(words::ends_early, in.number(told.entries));
     const strategy_plan plan = plan_in_language(in, told.strategy);

@@ -9,6 +9,7 @@
 #include "server/export/content/participation_text.hpp"
 #include "server/export/content/sheet_text.hpp"
 #include "server/export/content/strategy_content.hpp"
+#include "server/export/content/plan_changes.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -26,7 +27,15 @@ std::vector<std::string> lines_in(const voice& in, const std::vector<local_text>
 strategy_cell step_cell(const voice& in, const plan_project& of) {
     strategy_cell cell = cell_or(in, of.step, words::plan_to_fill);
     cell.beneath = due_text(in, of.by);
-    return cell;
+    return with_note(std::move(cell), deadline_note(in, of));
+}
+
+strategy_cell project_cost_cell(const voice& in, const plan_project& of, const std::string& money) {
+    return with_note(cell_or(in, known_cost_text(in, of.cost, money), words::plan_to_fill), cost_note(in, of, money));
+}
+
+strategy_cell project_deadline_cell(const voice& in, const plan_project& of) {
+    return with_note(cell_or(in, due_text(in, of.by), words::plan_to_fill), deadline_note(in, of));
 }
 
 bool has_projects(const plan_objective& of) {
@@ -45,7 +54,7 @@ strategy_part objectives(const voice& in, const strategy_plan& plan) {
     part.table.widths = {5, 27, 15, 12, 15, 13, 13};
     std::uint64_t number = 0;
     for (const plan_objective& one : plan.objectives) {
-        const auto planned = std::ranges::find_if(one.projects, &plan_project::is_planned);
+        const auto planned = std::ranges::find_if(one.projects, &plan_project::is_active);
         const plan_project none, &project = planned == one.projects.end() ? none : *planned;
         const std::string share = share_text(in, one), people = people_text(in, one);
         if (!one.annulled.empty()) {
@@ -55,6 +64,7 @@ strategy_part objectives(const voice& in, const strategy_plan& plan) {
             continue;
         }
         std::vector<std::string> notes = lines_in(in, one.answers);
+        if (one.is_dropped_by_room) notes.emplace_back(in(words::change_deselected));
         if (std::string tie = tie_label(in, one); !tie.empty()) notes.push_back(std::move(tie));
         auto& row = part.table.rows.emplace_back(std::vector<strategy_cell>{{in.number(++number), ""},
             {in.text(one.text), joined(notes, " · ")}, {share.empty() ? people : share, share.empty() ? "" : people}});
@@ -65,10 +75,9 @@ strategy_part objectives(const voice& in, const strategy_plan& plan) {
         }
         strategy_cell lead = cell_or(in, project.lead, words::plan_nobody);
         lead.beneath = project.what;
-        strategy_cell cost =
-            cell_or(in, project.cost ? cost_text(in, *project.cost, plan.money) : "", words::plan_to_fill);
-        if (std::ranges::count(one.projects, true, &plan_project::is_planned) > 1)
-            cost.beneath = in(words::plan_cost_of, number_cell(in, project).text);
+        strategy_cell cost = project_cost_cell(in, project, plan.money);
+        if (std::ranges::count(one.projects, true, &plan_project::is_active) > 1)
+            cost = with_note(cost, in(words::plan_cost_of, number_cell(in, project).text));
         row.insert(row.end(), {lead, step_cell(in, project), cost, cell_or(in, project.sign, words::plan_to_fill)});
     }
     return part;
@@ -87,16 +96,18 @@ strategy_table project_table(const voice& in, const strategy_plan& plan, const p
             beneath.push_back(funding_text(in, each));
         else if (each.is_chosen)
             beneath.emplace_back(in(words::plan_chosen));
-        else if (plan.has_chosen)
+        else if (plan.has_chosen && !each.is_planned)
             beneath.emplace_back(in(words::document_not_selected));
+        beneath.push_back(origin_note(in, each));
+        if (each.status() == project_status::dropped) beneath.emplace_back(in(words::report_dropped));
         if (!each.helpers.empty()) beneath.push_back(helpers_text(in, each, with_names));
         table.rows.push_back({number_cell(in, each),
-            {each.what.empty() ? std::string(in(words::plan_to_fill)) : each.what, joined(beneath, " · "),
+            {each.what.empty() ? std::string(in(words::plan_to_fill)) : each.what, joined_nonempty(beneath, " · "),
                 each.what.empty()},
             cell_or(in, each.lead, words::plan_nobody), cell_or(in, each.with, words::plan_nobody),
-            cell_or(in, each.step, words::plan_to_fill), cell_or(in, due_text(in, each.by), words::plan_to_fill),
-            cell_or(in, each.cost ? cost_text(in, *each.cost, plan.money) : "", words::plan_to_fill),
-            cell_or(in, each.sign, words::plan_to_fill), {each.votes > 0 ? in.number(each.votes) : "", ""}});
+            cell_or(in, each.step, words::plan_to_fill), project_deadline_cell(in, each),
+            project_cost_cell(in, each, plan.money), cell_or(in, each.sign, words::plan_to_fill),
+            {each.votes > 0 ? in.number(each.votes) : "", ""}});
     }
     return table;
 }
@@ -134,6 +145,13 @@ void label_cards(const voice& in, strategy_plan& plan) {
 
 strategy_cell plain_cell(std::string_view text) { return {std::string(text), ""}; }
 
+strategy_cell with_note(strategy_cell cell, const std::string& note) {
+    if (note.empty()) return cell;
+    cell.text = or_dash(cell.text);
+    cell.beneath = joined_nonempty({cell.beneath, note}, "\n");
+    return cell;
+}
+
 strategy_part table_part(const voice& in, word title, std::initializer_list<word> heads, std::vector<int> widths) {
     strategy_part part{std::string(in(title)), {}, {}, {}};
     for (const word head : heads) part.table.heads.emplace_back(in(head));
@@ -143,6 +161,11 @@ strategy_part table_part(const voice& in, word title, std::initializer_list<word
 
 void append_parts(std::vector<strategy_part>& to, std::vector<strategy_part> more) {
     std::ranges::move(more, std::back_inserter(to));
+}
+
+void append_filled(std::vector<strategy_part>& to, std::vector<strategy_part> more) {
+    std::erase_if(more, [](const strategy_part& one) { return one.table.rows.empty() && one.points.empty(); });
+    append_parts(to, std::move(more));
 }
 
 strategy_part subsection(strategy_part part) {
@@ -161,6 +184,20 @@ std::string joined(const std::vector<std::string>& texts, std::string_view betwe
     return all;
 }
 
+std::string joined_nonempty(std::vector<std::string> texts, std::string_view between) {
+    std::erase(texts, "");
+    return joined(texts, between);
+}
+
+std::string or_dash(const std::string& text) { return text.empty() ? "–" : text; }
+
+std::string_view answer_name(const voice& in, std::string_view question) {
+    constexpr std::array<word, project_questions.size()> names{words::plan_project, words::plan_lead, words::plan_with,
+        words::plan_first_step, words::plan_by, words::plan_cost, words::plan_sign};
+    return in(
+        names.at(static_cast<std::size_t>(std::ranges::find(project_questions, question) - project_questions.begin())));
+}
+
 strategy_cell number_cell(const voice& in, const plan_project& of) {
     return {of.number.empty() ? "–" : in.digits(of.number), ""};
 }
@@ -175,14 +212,16 @@ std::string numbered_title(const voice& in, const plan_project& of) {
 
 std::vector<const plan_project*> planned_projects(const strategy_plan& plan) {
     std::vector<const plan_project*> all;
-    for (const plan_objective& objective : plan.objectives)
-        for (const plan_project& one : objective.projects)
+    for_each_priority(plan, [&](const plan_objective& priority) {
+        for (const plan_project& one : priority.projects)
             if (one.is_planned) all.push_back(&one);
+    });
     return all;
 }
 
 std::vector<const plan_project*> counted_projects(const strategy_plan& plan) {
     std::vector<const plan_project*> all = planned_projects(plan);
+    std::erase_if(all, [](const plan_project* one) { return !one->is_active(); });
     std::ranges::stable_sort(all, std::greater{}, &plan_project::votes);
     return all;
 }
@@ -200,14 +239,13 @@ std::string total_text(const voice& in, const strategy_plan& plan) {
         allocations += in(words::plan_allocated, cost_text(in, {allocated, allocated}, available.money),
                            cost_text(in, {available.amount, available.amount}, available.money)) +
             " ";
-    if (!plan.cost) return allocations;
+    if (!plan.totals.cost) return allocations;
     const word of_all = plan.not_adopted.empty() ? words::plan_total_all : words::plan_total_adopted;
-    std::string text =
-        allocations + in(plan.has_chosen ? words::plan_total_chosen : of_all, cost_text(in, *plan.cost, plan.money));
-    if (plan.remaining_cost)
-        text += " " +
-            in(words::plan_total_remaining, rational(plan.dropped_projects),
-                cost_text(in, *plan.remaining_cost, plan.money));
+    const word of_room = plan.has_chosen ? words::plan_total_chosen : of_all;
+    const std::string approved = approved_total_note(in, plan, plan.money);
+    const std::string text = allocations +
+        in(has_rooms_projects(plan) ? of_room : words::plan_total_current,
+            cost_text(in, *plan.totals.cost, plan.money) + (approved.empty() ? "" : " (" + approved + ")"));
     std::vector<std::string> unknown;
     for (const plan_project* one : counted_projects(plan))
         if (!one->cost) unknown.push_back(isolated(one->what.empty() ? number_cell(in, *one).text : one->what));
@@ -215,17 +253,18 @@ std::string total_text(const voice& in, const strategy_plan& plan) {
 }
 
 strategy_part chosen_projects(const voice& in, const strategy_plan& plan) {
-    strategy_part part{std::string(in(words::plan_selected)), {}, {}, {}, true};
+    strategy_part part{
+        std::string(in(has_rooms_projects(plan) ? words::plan_selected : words::objective_projects)), {}, {}, {}, true};
     if (std::string total = total_text(in, plan); !total.empty()) part.paragraphs.push_back(std::move(total));
     for (const word head :
         {words::number_sign, words::plan_project, words::plan_lead, words::plan_by, words::plan_cost})
         part.table.heads.emplace_back(in(head));
     part.table.widths = {5, 42, 19, 15, 19};
     for (const plan_project* one : counted_projects(plan)) {
-        part.table.rows.push_back({number_cell(in, *one), cell_or(in, one->what, words::plan_to_fill),
-            cell_or(in, one->lead, words::plan_nobody), cell_or(in, due_text(in, one->by), words::plan_to_fill),
-            cell_or(in, one->cost ? cost_text(in, *one->cost, plan.money) : "", words::plan_to_fill)});
-        part.table.rows.back().back().beneath = funding_text(in, *one);
+        part.table.rows.push_back(
+            {number_cell(in, *one), with_note(cell_or(in, one->what, words::plan_to_fill), origin_note(in, *one)),
+                cell_or(in, one->lead, words::plan_nobody), project_deadline_cell(in, *one),
+                with_note(project_cost_cell(in, *one, plan.money), funding_text(in, *one))});
     }
     return part;
 }
@@ -246,6 +285,7 @@ strategy_part objective_part(
         return part;
     }
     std::vector<std::string> why;
+    if (one.is_dropped_by_room) why.emplace_back(in(words::change_deselected));
     if (std::string support = support_text(in, one); !support.empty()) why.push_back(std::move(support));
     if (one.ideas > 0) why.push_back(in(words::plan_ideas, rational(one.ideas)));
     if (!one.answers.empty()) why.push_back(in(words::plan_answers, joined(lines_in(in, one.answers), " · ")));
@@ -268,11 +308,11 @@ strategy_part support_requested(const voice& in, const strategy_plan& plan) {
     strategy_part part{std::string(in(words::plan_asked)), {}, {}, {}};
     for (const plan_objective& objective : plan.objectives)
         for (const plan_project& one : objective.projects)
-            if (one.is_planned && !one.with.empty())
+            if (one.is_active() && !one.with.empty())
                 part.points.push_back(in(words::plan_ask, isolated(one.with),
                     isolated(one.what.empty() ? in.text(objective.text) : one.what)));
     if (!part.points.empty()) part.paragraphs.emplace_back(in(words::plan_asked_about));
-    if (plan.cost && !plan.has_chosen) part.points.push_back(total_text(in, plan));
+    if (plan.totals.cost && !plan.has_chosen) part.points.push_back(total_text(in, plan));
     return part;
 }
 
@@ -294,11 +334,11 @@ strategy_plan translated(const voice& in, strategy_plan plan) {
             for (const auto& [question, text] : free_answers(one)) {
                 const auto& by_language = one.translations[question];
                 const auto found = by_language.find(std::string(in.language()));
-                if (found == by_language.end()) continue;
+                const std::string wording = found == by_language.end() ? in.translation(*text) : found->second;
                 if (text == &one.what)
                     for (plan_loose_end& end : plan.open)
-                        if (end.text == local_text{{{"", one.what}}}) end.text = {{{"", found->second}}};
-                *text = found->second;
+                        if (end.text == local_text{{{"", one.what}}}) end.text = {{{"", wording}}};
+                *text = wording;
             }
     });
     translate_added(in, plan);
@@ -323,6 +363,14 @@ std::string cost_text(const voice& in, const cost_band& cost, const std::string&
     return cost.above == 0 ? in(words::plan_cost_upto, upto) : in(words::plan_cost_between, above, upto);
 }
 
+std::string money_text(const voice& in, const rational& amount, const std::string& money) {
+    return cost_text(in, {amount, amount}, money);
+}
+
+std::string known_cost_text(const voice& in, const std::optional<cost_band>& cost, const std::string& money) {
+    return cost ? cost_text(in, *cost, money) : "";
+}
+
 std::vector<std::string> signatories(const voice& in, const letterhead& paper, bool has_decisions) {
     std::vector<std::string> names;
     for (const local_text& who : paper.signs) names.push_back(in.text(who));
@@ -330,8 +378,7 @@ std::vector<std::string> signatories(const voice& in, const letterhead& paper, b
     return names;
 }
 
-strategy strategy_of(const voice& in, const strategy_record& told, bool with_names) {
-    const strategy_plan plan = plan_in_language(in, told);
+strategy strategy_heading_of(const voice& in, const strategy_record& told) {
     strategy all;
     all.code = told.code;
     all.logos = logos_of(in, told.look, {});
@@ -345,7 +392,15 @@ strategy strategy_of(const voice& in, const strategy_record& told, bool with_nam
     all.people = in(words::pair, in(words::people_joined), content::attendance_figure(in, told.attendance));
     if (const std::string others = content::checked_in_text(in, told); !others.empty()) all.people += " · " + others;
     if (told.is_sample) all.sample = in(words::sample);
-    if (plan.is_tracked) all.parts.push_back(progress_part(in, plan, told.now));
+    all.edition = edition_of(in, told);
+    return all;
+}
+
+strategy strategy_of(const voice& in, const strategy_record& told, bool with_names) {
+    const strategy_plan plan = plan_in_language(in, told);
+    strategy all = strategy_heading_of(in, told);
+    if (plan.is_tracked) all.parts.push_back(progress_part(in, plan));
+    append_filled(all.parts, {attention_part(in, plan), revisions_part(in, plan)});
     if (!plan.objectives.empty()) {
         all.parts.push_back(written_summary(in, told, plan));
         all.parts.back().callout = vision_cell(in, plan);
@@ -365,10 +420,6 @@ strategy strategy_of(const voice& in, const strategy_record& told, bool with_nam
     for (const plan_objective& one : plan.not_adopted) all.parts.push_back(not_adopted_part(in, plan, one, with_names));
     append_parts(all.parts, added_tables(in, plan));
     append_parts(all.parts, prose_parts(std::string(in(words::governance)), 1, plan.added.governance));
-    if (told.omits_progress) {
-        auto& first = all.parts.front().paragraphs;
-        first.emplace(first.begin(), in(words::plan_as_adopted_is));
-    }
     if (strategy_part part = timeline_part(in, plan); !part.table.rows.empty()) all.parts.push_back(std::move(part));
     if (in.language() != told.language) mark_untranslated(in, told.plan, all.parts);
     if (strategy_part part = support_requested(in, plan); !part.points.empty()) all.parts.push_back(std::move(part));
@@ -380,13 +431,12 @@ strategy strategy_of(const voice& in, const strategy_record& told, bool with_nam
     return all;
 }
 
-strategy public_strategy(const voice& in, strategy_record told, const plan_version& version) {
-    const bool has_progress = told.plan.is_tracked;
-    if (version.as_adopted) omit_progress(told);
+strategy public_strategy(const voice& in, const strategy_record& told, const plan_version& version) {
     strategy all = strategy_of(in, told, false);
-    if (has_progress)
-        all.other_version = {std::string(in(version.as_adopted ? words::plan_show_progress : words::plan_show_adopted)),
-            version.other_url};
+    const word earlier = told.plan.version ? words::plan_show_adopted : words::plan_hide_progress;
+    if (version.as_adopted || told.plan.is_tracked || told.plan.version)
+        all.other_version = {
+            std::string(in(version.as_adopted ? words::plan_show_progress : earlier)), version.other_url};
     return all;
 }
 

@@ -8,6 +8,7 @@
 #include "server/export/content/vote_scope.hpp"
 #include "server/export/content/result_chart.hpp"
 #include "server/export/voice.hpp"
+#include "server/export/content/plan_edition.hpp"
 
 #include <array>
 #include <string>
@@ -95,6 +96,7 @@ struct strategy {
     std::string accent{};           // as in the agenda
     strategy_link other_version{};  // of the public page: with progress, or as adopted
     bool has_cover_page = true;     // in the Word file, with the contents
+    plan_edition edition{};
 };
 
 // Which of its two versions the public page shows, and where the other one is.
@@ -110,13 +112,13 @@ std::vector<std::string> signatories(const voice& in, const letterhead& paper, b
 strategy strategy_of(const voice& in, const strategy_record& told, bool with_names);
 
 // The same for the public page, without names.
-strategy public_strategy(const voice& in, strategy_record told, const plan_version& version);
+strategy public_strategy(const voice& in, const strategy_record& told, const plan_version& version);
 
 // The minutes or the strategy document, with chapters from a summary to the annexes.
 strategy strategy_of(const voice& in, const minutes& told, content::document_kind kind);
 
-// As of the end of a local day such as "2028-03-15", or else of now.
-strategy progress_report(const voice& in, const minutes& told, std::string_view day);
+// The plan of `told` must be that of a day or of an issued report.
+strategy progress_report(const voice& in, const minutes& told);
 
 // The plan with the organisers' texts and each project's answers in the voice's language, where they are translated.
 strategy_plan translated(const voice& in, strategy_plan plan);

@@ -122,9 +122,6 @@ strategy_part original_wording(const voice& in, const minutes& told) {
     for (const word head : {words::number_sign, words::question, words::plan_original_text, words::report_now})
         part.table.heads.emplace_back(in(head));
     part.table.widths = {8, 18, 37, 37};
-    const std::map<std::string, word> questions{{"what", words::plan_project}, {"lead", words::plan_lead},
-        {"with", words::plan_with}, {"step", words::plan_first_step}, {"by", words::plan_by},
-        {"cost", words::plan_cost}, {"sign", words::plan_sign}};
     const strategy_plan &plan = told.strategy.plan, shown = translated(in, plan);
     const auto as_written = all_projects(plan), as_shown = all_projects(shown);
     for (std::size_t i = 0; i < as_written.size(); ++i) {
@@ -133,7 +130,7 @@ strategy_part original_wording(const voice& in, const minutes& told) {
         project_answers now = answer_texts(in, *as_shown[i], plan.money);
         for (const auto& [question, text] : original_texts(in, one, plan.money))
             if (!text.empty() && text != now[question])
-                part.table.rows.push_back({number_cell(in, one), {std::string(in(questions.at(question))), ""},
+                part.table.rows.push_back({number_cell(in, one), {std::string(answer_name(in, question)), ""},
                     {text, ""}, {now[question], ""}});
     }
     return part;

@@ -28,10 +28,7 @@ std::string period_text(const voice& in, std::string_view start, std::string_vie
 
 // Indicators, in indicator_tables.cpp.
 
-// "From 2 to 30 by 2029", as far as that is known.
-std::string target_text(const voice& in, const plan_indicator& of);
-
-strategy_table indicator_table(const voice& in, const std::vector<plan_indicator>& all);
+strategy_table indicator_table(const voice& in, const strategy_plan& plan, const std::vector<plan_indicator>& all);
 
 // The goal, an objective or a project, as a row of the logical framework.
 struct framework_result {
@@ -39,6 +36,7 @@ struct framework_result {
     std::string text;
     const plan_details* details;
     bool is_project = false;
+    bool is_dropped = false;
 };
 
 // They point into `plan`.
@@ -46,10 +44,16 @@ std::vector<framework_result> framework_results(const voice& in, const strategy_
 
 strategy_part framework_part(const voice& in, const strategy_plan& plan);
 
-// Each indicator that has a number, from its baseline to its target.
+// Each indicator that has more than a name, from its baseline to its target.
 strategy_part targets_part(const voice& in, const strategy_plan& plan);
 
+// The readings of each indicator that has more than the latest one.
+strategy_part readings_part(const voice& in, const strategy_plan& plan);
+
 // Money, in funding_tables.cpp.
+
+// A dropped project asks for no money.
+bool is_listed(const plan_project& project, const funding_source& source);
 
 bool has_funding(const strategy_plan& plan);
 strategy_part budget_part(const voice& in, const strategy_plan& plan);

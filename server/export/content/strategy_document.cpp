@@ -15,6 +15,7 @@
 #include "server/export/content/reasons_text.hpp"
 #include "server/export/content/participant_profile.hpp"
 #include "server/export/content/strategy_content.hpp"
+#include "server/export/content/plan_changes.hpp"
 
 #include <algorithm>
 #include <array>
@@ -58,7 +59,7 @@ document_parts background_chapter(const voice& in, const minutes& told, const st
 document_parts vision_chapter(const voice& in, const strategy_plan& plan) {
     const plan_details& goal = plan.added.goal;
     document_parts parts = prose_parts("", 2, goal.description);
-    if (strategy_table table = indicator_table(in, goal.indicators); !table.rows.empty())
+    if (strategy_table table = indicator_table(in, plan, goal.indicators); !table.rows.empty())
         parts.push_back(subsection({std::string(in(words::indicators)), {}, std::move(table), {}}));
     append_parts(parts, prose_parts(std::string(in(words::risks)), 2, goal.risks));
     if (parts.empty()) return parts;
@@ -249,11 +250,13 @@ strategy_plan plan_for_minutes(strategy_plan plan) {
     return reduced;
 }
 
-document_parts progress_chapter(const voice& in, const strategy_plan& plan, utc_seconds now) {
+document_parts progress_chapter(const voice& in, const strategy_plan& plan) {
     if (!plan.is_tracked) return {};
     strategy_part updates = subsection(timeline_part(in, plan));
     updates.title = in(words::document_updates);
-    return {progress_part(in, plan, now), std::move(updates)};
+    document_parts parts{progress_part(in, plan)};
+    append_filled(parts, {subsection(targets_part(in, plan)), std::move(updates)});
+    return parts;
 }
 
 // The money that is asked for, and then the help.
@@ -272,7 +275,7 @@ strategy_part all_open_issues(const voice& in, const strategy_plan& plan) {
     const auto is_proposed = [](const plan_project& one) { return !one.is_void; };
     for (const plan_objective& one : plan.objectives)
         if (plan.has_chosen && one.annulled.empty() && std::ranges::any_of(one.projects, is_proposed) &&
-            std::ranges::none_of(one.projects, &plan_project::is_chosen))
+            std::ranges::none_of(one.projects, &plan_project::is_planned))
             part.points.push_back(in(words::document_none_selected, quoted_name(in, in.text(one.text))));
     return part;
 }
@@ -284,14 +287,16 @@ strategy_part signatures_part(const voice& in, const std::vector<std::string>& n
 
 document_parts main_chapters(
     const voice& in, const minutes& told, const strategy_plan& plan, content::document_kind kind) {
-    document_parts parts = background_chapter(in, told, plan);
+    document_parts parts;
+    append_filled(parts, {revisions_part(in, plan)});
+    append_parts(parts, background_chapter(in, told, plan));
     if (plan.objectives.empty())
         append_parts(parts, participants_chapter(in, told, kind != content::document_kind::minutes));
     if (plan.added.includes("analysis")) append_parts(parts, analysis_chapter(in, told));
     append_parts(parts, vision_chapter(in, plan));
     append_parts(parts, objective_chapters(in, told, plan));
     append_parts(parts, landscape_chapters(in, plan));
-    append_parts(parts, progress_chapter(in, plan, told.strategy.now));
+    append_parts(parts, progress_chapter(in, plan));
     append_parts(parts, prose_parts(std::string(in(words::governance)), 1, plan.added.governance));
     append_parts(parts, results_chapters(in, told, plan, kind));
     append_parts(parts, support_chapter(in, plan));
@@ -309,7 +314,7 @@ document_parts annexes(const voice& in, const minutes& told, const strategy_plan
         if (!people.empty()) people.front().title = in(words::annex_participants);
         append_parts(parts, std::move(people));
     }
-    if (plan.added.includes("unselected")) append_parts(parts, unselected_annex(in, told, plan));
+    if (plan.added.includes("unselected")) append_parts(parts, unselected_annex(in, plan));
     return parts;
 }
 
@@ -320,6 +325,7 @@ strategy strategy_of(const voice& in, const minutes& told, content::document_kin
     strategy all = strategy_of(in, told.strategy, true);
     strategy_plan plan = plan_in_language(in, told.strategy);
     if (is_minutes) plan = plan_for_minutes(std::move(plan));
+    if (is_minutes && !told.strategy.plan.is_version) all.edition = {};
     all.kind = in(is_minutes ? words::document_minutes : words::document_strategy);
     all.logos = logos_of(in, told.plan.look, told.images);
     if (told.ends_early) all.warning = in(words::ends_early, in.number(told.entries));

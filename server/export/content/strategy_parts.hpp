@@ -12,13 +12,28 @@ namespace sawt::exporting {
 strategy_plan plan_in_language(const voice& in, const strategy_record& told);
 
 std::string joined(const std::vector<std::string>& texts, std::string_view between);
+std::string joined_nonempty(std::vector<std::string> texts, std::string_view between);
+std::string or_dash(const std::string& text);
+
+std::string money_text(const voice& in, const rational& amount, const std::string& money);
+std::string known_cost_text(const voice& in, const std::optional<cost_band>& cost, const std::string& money);  // or ""
+
+// The heading of one of project_questions.
+std::string_view answer_name(const voice& in, std::string_view question);
+
+// Everything that comes before the parts.
+strategy strategy_heading_of(const voice& in, const strategy_record& told);
 
 strategy_cell plain_cell(std::string_view text);
+
+// Adds a line of small print, unless the note is "".
+strategy_cell with_note(strategy_cell cell, const std::string& note);
 
 // A part with an empty table.
 strategy_part table_part(const voice& in, word title, std::initializer_list<word> heads, std::vector<int> widths);
 
 void append_parts(std::vector<strategy_part>& to, std::vector<strategy_part> more);
+void append_filled(std::vector<strategy_part>& to, std::vector<strategy_part> more);  // those with rows or points
 strategy_part subsection(strategy_part part);
 
 // The text, or else the word, marked as missing.
@@ -27,7 +42,7 @@ strategy_cell cell_or(const voice& in, std::string text, word missing);
 // The projects that the total cost covers, most votes first.
 std::vector<const plan_project*> counted_projects(const strategy_plan& plan);
 
-// The same in the order of their numbers.
+// The same and the dropped ones, in the order of their numbers.
 std::vector<const plan_project*> planned_projects(const strategy_plan& plan);
 
 // "1.2" and its title.
@@ -78,7 +93,7 @@ strategy_part adopted_priorities(const voice& in, const strategy_plan& plan);
 std::vector<strategy_part> objective_chapters(const voice& in, const minutes& told, const strategy_plan& plan);
 
 // The projects that are not in the plan.
-std::vector<strategy_part> unselected_annex(const voice& in, const minutes& told, const strategy_plan& plan);
+std::vector<strategy_part> unselected_annex(const voice& in, const strategy_plan& plan);
 
 // The summary of the minutes: each of their main votes with its result and check code.
 strategy_table summary_table(const voice& in, const minutes& told);

@@ -7,6 +7,8 @@
 #include "server/export/content/idea_sources.hpp"
 #include "server/export/content/reasons_text.hpp"
 #include "server/export/content/strategy_content.hpp"
+#include "server/export/content/indicator_text.hpp"
+#include "server/export/content/plan_changes.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -16,6 +18,8 @@ namespace sawt::exporting {
 namespace {
 
 word selection_word(const strategy_plan& plan, const plan_project& of) {
+    if (of.status() == project_status::dropped) return words::report_dropped;
+    if (of.is_planned && (of.is_taken_up || of.origin == project_origin::organisers)) return words::change_added;
     if (of.is_chosen) return words::document_selected;
     const auto has_it = [&](const plan_objective& priority) {
         return std::ranges::any_of(priority.projects, [&](const plan_project& one) { return &one == &of; });
@@ -32,22 +36,22 @@ std::string volunteer_names(const voice& in, const plan_project& of) {
     return names.empty() ? in.number(of.helpers.size()) : joined(names, in(words::and_));
 }
 
-strategy_cell project_state(const voice& in, const strategy_plan& plan, const plan_project& of, utc_seconds now) {
+strategy_cell project_state(const voice& in, const strategy_plan& plan, const plan_project& of) {
     const std::string votes = of.votes > 0 ? in(words::pair, in(words::plan_supporters), in.number(of.votes)) : "";
-    const std::string funding = funding_text(in, of);
+    const std::string funding = of.status() == project_status::dropped ? "" : funding_text(in, of);
     if (!is_followed(plan, of)) return {funding.empty() ? std::string(in(selection_word(plan, of))) : funding, votes};
     strategy_cell cell{std::string(project_status_name(in, of.status())), funding.empty() ? votes : funding};
-    if (is_overdue(of, local_day(in, now))) cell.note = in(words::report_overdue);
+    if (is_late(plan, of)) cell.note = in(words::report_overdue);
     return cell;
 }
 
 // What nobody has said is left out.
-strategy_part project_sheet(const voice& in, const strategy_plan& plan, const plan_project& of, utc_seconds now) {
+strategy_part project_sheet(const voice& in, const strategy_plan& plan, const plan_project& of) {
     strategy_part part{"", {}, {}, {}};
     auto& rows = part.table.rows;
     part.table.layout = table_layout::sheet;
     part.table.widths = {15, 40, 15, 30};
-    rows = {{number_cell(in, of), plain_cell(of.what)}};
+    rows = {{number_cell(in, of), with_note(plain_cell(of.what), origin_note(in, of))}};
     bool has_room = false;
     const auto add = [&](word label, strategy_cell value, bool takes_row = false) {
         if (value.text.empty()) return;
@@ -67,10 +71,12 @@ strategy_part project_sheet(const voice& in, const strategy_plan& plan, const pl
     add(words::plan_with, plain_cell(of.with));
     add(words::plan_first_step, plain_cell(of.step));
     add(has_start ? words::period : words::plan_by,
-        plain_cell(has_start ? period_text(in, of.details.start, of.by) : due_text(in, of.by)));
+        with_note(plain_cell(has_start ? period_text(in, of.details.start, of.by) : due_text(in, of.by)),
+            deadline_note(in, of)));
     add(words::plan_sign, plain_cell(indicators.empty() ? of.sign : joined(indicators, "\n")));
-    add(words::plan_cost, plain_cell(of.cost ? cost_text(in, *of.cost, plan.money) : ""));
-    add(words::report_status, project_state(in, plan, of, now));
+    add(words::plan_cost,
+        with_note(plain_cell(known_cost_text(in, of.cost, plan.money)), cost_note(in, of, plan.money)));
+    add(words::report_status, project_state(in, plan, of));
     add(words::document_volunteers, plain_cell(of.helpers.empty() ? "" : volunteer_names(in, of)));
     add(words::risks, plain_cell(of.details.risks), true);
     return part;
@@ -104,6 +110,7 @@ strategy_part adopted_priorities(const voice& in, const strategy_plan& plan) {
         in, words::plan_objectives, {words::number_sign, words::document_objective, words::plan_support}, {5, 50, 45});
     for (const plan_objective& one : plan.objectives) {
         strategy_cell name{in.text(one.text), tie_label(in, one)};
+        if (one.is_dropped_by_room) name.beneath = in(words::change_deselected);
         if (!one.annulled.empty()) name = {in.text(one.text), annulment_text(in, one), false, true};
         part.table.rows.push_back({plain_cell(in.number(std::uint64_t{part.table.rows.size() + 1})), name,
             plain_cell(name.struck ? "" : support_text(in, one))});
@@ -120,22 +127,22 @@ std::vector<strategy_part> objective_chapters(const voice& in, const minutes& to
         if (std::string ideas = ideas_text(in, told, one); !ideas.empty()) head.paragraphs.push_back(std::move(ideas));
         append_parts(parts, prose_parts("", 2, one.details.description));
         add_reasons(in, told, one, parts);
-        if (strategy_table table = indicator_table(in, one.details.indicators); !table.rows.empty())
+        if (strategy_table table = indicator_table(in, plan, one.details.indicators); !table.rows.empty())
             parts.push_back(subsection({std::string(in(words::indicators)), {}, std::move(table), {}}));
         append_parts(parts, prose_parts(std::string(in(words::risks)), 2, one.details.risks));
         if (std::ranges::any_of(one.projects, &plan_project::is_planned))
             parts.push_back(subsection({std::string(in(words::objective_projects)), {}, {}, {}}));
         for (const plan_project& project : one.projects)
-            if (project.is_planned) parts.push_back(project_sheet(in, plan, project, told.strategy.now));
+            if (project.is_planned) parts.push_back(project_sheet(in, plan, project));
     }
     return parts;
 }
 
-std::vector<strategy_part> unselected_annex(const voice& in, const minutes& told, const strategy_plan& plan) {
+std::vector<strategy_part> unselected_annex(const voice& in, const strategy_plan& plan) {
     std::vector<strategy_part> parts{{std::string(in(words::annex_unselected)), {}, {}, {}}};
     const auto add_projects = [&](const plan_objective& of) {
         for (const plan_project& one : of.projects)
-            if (!one.is_void && !one.is_planned) parts.push_back(project_sheet(in, plan, one, told.strategy.now));
+            if (!one.is_void && (!one.is_planned || one.number.empty())) parts.push_back(project_sheet(in, plan, one));
     };
     std::ranges::for_each(plan.objectives, add_projects);
     for (const plan_objective& one : plan.not_adopted) {

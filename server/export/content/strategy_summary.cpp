@@ -6,6 +6,8 @@
 #include "server/export/content/participation_text.hpp"
 #include "server/export/content/strategy_content.hpp"
 #include "server/export/html.hpp"
+#include "server/export/content/indicator_text.hpp"
+#include "server/export/content/plan_changes.hpp"
 
 #include <algorithm>
 
@@ -26,7 +28,8 @@ std::string projects_sentences(const voice& in, const strategy_plan& plan) {
         std::uint64_t count = 0;
         for (const plan_objective& one : priorities)
             for (const plan_project& project : one.projects)
-                if (one.annulled.empty() && !project.table.empty()) ++count;
+                if (one.annulled.empty() && !project.table.empty() && project.origin == project_origin::working_group)
+                    ++count;
         return count;
     };
     const std::uint64_t not_adopted = written_for(plan.not_adopted),
@@ -34,8 +37,10 @@ std::string projects_sentences(const voice& in, const strategy_plan& plan) {
     std::vector<std::string> sentences;
     if (proposed > 0) sentences.push_back(in(words::summary_proposed, rational(proposed)));
     if (not_adopted > 0) sentences.push_back(in(words::summary_not_adopted, rational(not_adopted)));
-    if (plan.has_chosen) sentences.push_back(in(words::summary_selected, rational(counted_projects(plan).size())));
-    return joined(sentences, " ");
+    if (const auto chosen = std::ranges::count(planned_projects(plan), true, &plan_project::is_chosen); chosen > 0)
+        sentences.push_back(in(words::summary_selected, rational(chosen)));
+    sentences.push_back(organisers_changes_text(in, plan));
+    return joined_nonempty(std::move(sentences), " ");
 }
 
 std::string voters_sentence(const voice& in, const strategy_plan& plan) {
@@ -65,12 +70,15 @@ strategy_table key_figures(const voice& in, const strategy_record& told, const s
         std::ranges::count_if(plan.objectives, [](const plan_objective& one) { return one.annulled.empty(); });
     add(in.number(told.attendance.people), words::people_joined);
     add(in.number(static_cast<std::uint64_t>(objectives)), words::plan_objectives);
-    if (const std::uint64_t projects = planned_projects(plan).size(); projects > 0)
-        add(in.number(projects), plan.has_chosen ? words::plan_selected : words::objective_projects);
-    const bool has_total = plan.cost && plan.projects_without_cost == 0;
+    if (const std::uint64_t projects = plan.totals.projects; projects > 0)
+        add(in.number(projects),
+            plan.has_chosen && has_rooms_projects(plan) ? words::plan_selected : words::objective_projects);
+    const bool has_total = plan.totals.cost && plan.totals.uncosted == 0;
     table.widths.assign(table.heads.size(), has_total ? 20 : static_cast<int>(100 / table.heads.size()));
     if (!has_total) return table;
-    add(cost_text(in, *plan.cost, plan.money), words::plan_cost);
+    add(cost_text(in, *plan.totals.cost, plan.money), words::plan_cost);
+    if (const std::string approved = approved_total_note(in, plan, plan.money); !approved.empty())
+        table.rows.front().back().text += "\n" + approved;
     table.widths.push_back(100 - 20 * static_cast<int>(table.widths.size()));
     return table;
 }
@@ -80,7 +88,7 @@ strategy_table key_figures(const voice& in, const strategy_record& told, const s
 strategy_part objectives_overview(const voice& in, const strategy_plan& plan) {
     constexpr std::size_t lines_max = 16, objectives_with_targets_max = 7;
     strategy_part part = subsection(adopted_priorities(in, plan));
-    const bool lists_projects = plan.objectives.size() + planned_projects(plan).size() <= lines_max;
+    const bool lists_projects = plan.objectives.size() + plan.totals.projects <= lines_max;
     const bool is_long = plan.objectives.size() > objectives_with_targets_max;
     const bool has_targets = !is_long &&
         std::ranges::any_of(plan.objectives, [](const plan_objective& one) { return !one.details.indicators.empty(); });
@@ -92,7 +100,7 @@ strategy_part objectives_overview(const voice& in, const strategy_plan& plan) {
         auto& row = part.table.rows[at];
         std::vector<std::string> lines{row[1].beneath};
         for (const plan_project& project : one.projects)
-            if (project.is_planned && lists_projects) lines.push_back(numbered_title(in, project));
+            if (project.is_active() && lists_projects) lines.push_back(numbered_title(in, project));
         row[1].beneath = joined(without_empty(std::move(lines)), "\n");
         row[1].is_strong = !is_long;
         if (is_long) row.pop_back();
@@ -114,7 +122,6 @@ std::vector<strategy_part> summary_page(const voice& in, const strategy_record& 
     parts.front().callout = vision_cell(in, plan);
     if (const std::string period = period_text(in, plan.added.start, plan.added.end); !period.empty())
         parts.front().paragraphs.push_back(in(words::pair, in(words::period), period));
-    if (told.omits_progress) parts.front().paragraphs.emplace_back(in(words::plan_as_adopted_is));
     parts.push_back(objectives_overview(in, plan));
     if (strategy_part part = funding_request_part(in, plan, false); !part.paragraphs.empty())
         parts.push_back(subsection(std::move(part)));
@@ -122,13 +129,16 @@ std::vector<strategy_part> summary_page(const voice& in, const strategy_record& 
         without_empty(
             {as_paragraph({attendance_text(in, told), voters_sentence(in, plan), projects_sentences(in, plan)})}),
         {}, {}}));
+    const bool are_projects_from_room = plan.expects_projects && organisers_changes_text(in, plan).empty();
     if (plan.added.has_content)
-        parts.back().notes.emplace_back(in(plan.expects_projects ? words::who_decided : words::who_decided_objectives));
+        parts.back().notes.emplace_back(
+            in(are_projects_from_room ? words::who_decided : words::who_decided_objectives));
     return parts;
 }
 
 strategy_part written_summary(const voice& in, const strategy_record& told, const strategy_plan& plan) {
-    const std::string total = plan.cost && !plan.has_chosen ? total_text(in, plan) : "";  // else their table has it
+    const std::string total =
+        plan.totals.cost && !plan.has_chosen ? total_text(in, plan) : "";  // else their table has it
     return {std::string(in(words::document_summary)),
         without_empty(
             {as_paragraph({attendance_text(in, told), voters_sentence(in, plan), objectives_sentence(in, plan)}),

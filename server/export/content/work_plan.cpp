@@ -4,6 +4,7 @@
 #include "server/export/content/strategy_parts.hpp"
 #include "server/export/html.hpp"
 #include "server/export/words.hpp"
+#include "server/export/content/plan_changes.hpp"
 
 #include <algorithm>
 
@@ -47,6 +48,7 @@ void add_bars(
         const bool has_bar = !start.empty() && !end.empty() && month_number(start) <= month_number(end);
         for (int column = 0; column < axis.columns; ++column) {
             strategy_cell& cell = to.rows[at].emplace_back();
+            if (!projects[at]->is_active()) continue;
             if (has_bar)
                 cell.tint = axis.column_of(start) <= column && column <= axis.column_of(end) ? 1 : 0;
             else if (!end.empty() && column == axis.column_of(end))
@@ -70,7 +72,7 @@ strategy_part work_plan_part(const voice& in, const strategy_plan& plan, bool ha
         strategy_cell title = plain_cell(one->what);
         if (one->status() == project_status::dropped) title.beneath = in(words::report_dropped);
         part.table.rows.push_back({number_cell(in, *one), title, plain_cell(one->lead),
-            plain_cell(period_text(in, one->details.start, one->by))});
+            with_note(plain_cell(period_text(in, one->details.start, one->by)), deadline_note(in, *one))});
     }
     if (!has_bars) return part;
     dates.insert(dates.end(), {plan.added.start, plan.added.end});

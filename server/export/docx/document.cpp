@@ -32,7 +32,8 @@ bool is_chapter(const strategy_part& part) { return part.level == 1 && !part.tit
 std::string word_cover(const word_blocks& write, const strategy& of) {
     std::string xml = write.paragraph(of.kind, {.style = "Subtitle", .space_before = of.has_cover_page ? 1500 : 0}) +
         write.paragraph(of.title, {.style = "Title"}) + write.paragraph(of.held, {.style = "Subtitle"});
-    for (const std::string& text : {of.sample, of.warning})
+    for (const std::string& text : of.edition.lines) xml += write.paragraph(text, {});
+    for (const std::string& text : {of.edition.warning, of.sample, of.warning})
         if (!text.empty()) xml += write.paragraph(text, {.strong = true, .missing = true});
     return xml;
 }

@@ -107,8 +107,9 @@ std::string page_footer(const strategy& of, bool rtl) {
     };
     return word_part("ftr",
         styled_paragraph("Footer", rtl,
-            text_runs(isolated(of.title) + " · ", rtl, "") + field("PAGE") + text_runs(" / ", rtl, "") +
-                field("NUMPAGES")));
+            text_runs(isolated(of.title) + " · " + (of.edition.label.empty() ? "" : isolated(of.edition.label) + " · "),
+                rtl, "") +
+                field("PAGE") + text_runs(" / ", rtl, "") + field("NUMPAGES")));
 }
 
 // 14 mm high, or less where it would be too wide.

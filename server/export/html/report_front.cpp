@@ -6,6 +6,7 @@
 #include "server/export/words.hpp"
 #include "server/export/content/participation_text.hpp"
 #include "server/export/content/strategy.hpp"
+#include "server/export/html/strategy_html.hpp"
 
 namespace sawt::exporting {
 
@@ -101,7 +102,7 @@ std::string front_page(const voice& in, const minutes& told) {
         host_html(in.text(told.plan.paper.host), told.plan.paper.logo,
             logos_html(logos_of(in, told.plan.look, told.images))) +
         "</div><p class=\"kind\">" + escaped(in(words::report)) + "</p><h1>" + bdi(in.text(told.plan.title)) +
-        "</h1><p class=\"held\">" + held(in, told) + "</p>";
+        "</h1><p class=\"held\">" + held(in, told) + "</p>" + edition_html(edition_of(in, told.strategy));
     if (told.plan.sample) html += "<p class=\"sample\">" + escaped(in(words::sample)) + "</p>";
     if (told.ends_early)
         html +=

@@ -82,7 +82,7 @@ h1,h2,h3,p,li,.strategy td,.strategy th,.outcomes tbody th{overflow-wrap:anywher
 .strategy small{display:block}
 .strategy td,.strategy th{vertical-align:top}
 .strategy tbody th{font-weight:700}
-.strategy td:first-child{white-space:nowrap}
+.strategy:has(.w5,.w6) td:first-child{white-space:nowrap}
 .missing{background:#fdf0d9;color:var(--warn);border-radius:4px;padding:1px 6px;font-weight:600}
 .progress{display:block;width:100%;height:14px;margin-block-start:8px}
 html[dir=rtl] .progress{transform:scaleX(-1)}
@@ -93,7 +93,7 @@ html[dir=rtl] .progress{transform:scaleX(-1)}
 [data-status=done]{background:#dcf0e2;color:#14532d}[data-status=in-progress]{background:#dfebf8;color:#17477a}[data-status=dropped]{background:#3d444b;color:#fff}[data-status=overdue]{background:#fde3dc;color:#8a1010}
 .strategy-part ul{padding-inline-start:20px}
 .strategy-part li{margin-block-start:4px}
-.w5{width:5%}.w8{width:8%}.w10{width:10%}.w11{width:11%}.w12{width:12%}.w13{width:13%}.w14{width:14%}.w15{width:15%}.w18{width:18%}.w19{width:19%}.w27{width:27%}.w42{width:42%}
+.w5{width:5%}.w8{width:8%}.w10{width:10%}.w11{width:11%}.w12{width:12%}.w13{width:13%}.w14{width:14%}.w15{width:15%}.w18{width:18%}.w19{width:19%}.w22{width:22%}.w27{width:27%}.w42{width:42%}
 @media screen and (min-width:1200px){main:has(.strategy){max-width:1180px}}
 @media(max-width:640px){main{padding:16px 14px}}
 @media screen and (max-width:1199px),(max-width:640px){.strategy,.strategy tbody,.strategy tr,.strategy td,.strategy tbody th{display:block;width:auto}.strategy thead{display:none}.strategy tr{padding-block:10px;border-block-end:1px solid var(--strong)}.strategy td,.strategy tbody th{border:0;padding:2px 0}.strategy td:not(:first-child)[data-head]::before{content:attr(data-head) var(--colon);color:var(--soft)}}

@@ -112,7 +112,7 @@ std::string part_html(const strategy_part& part, const std::string& table) {
 report plan_page_html(const voice& in, const strategy& of, std::string_view font_faces, const std::string& logo_url) {
     std::string body = "<header>" + host_html(of.host, of.logo, logos_html(of.logos, logo_url));
     body += "<p class=\"kind\">" + escaped(of.kind) + "</p><h1>" + bdi(of.title) + "</h1><p class=\"held\">" +
-        bdi(of.held) + "</p>";
+        bdi(of.held) + "</p>" + edition_html(of.edition);
     if (!of.sample.empty()) body += "<p class=\"sample\">" + escaped(of.sample) + "</p>";
     body += "<p class=\"people\">" + bdi(of.people) + "</p>";
     if (const strategy_link& link = of.other_version; !link.text.empty())
@@ -125,6 +125,12 @@ report plan_page_html(const voice& in, const strategy& of, std::string_view font
 
 }  // namespace
 
+std::string edition_html(const plan_edition& of) {
+    std::string html;
+    for (const std::string& line : of.lines) html += "<p data-edition>" + prose(line) + "</p>";
+    return of.warning.empty() ? html : html + "<p class=\"warning\" data-edition>" + prose(of.warning) + "</p>";
+}
+
 std::string strategy_html(const strategy& of) {
     std::string html;
     for (const strategy_part& part : of.parts) html += part_html(part, table_html(part.table));
@@ -135,7 +141,8 @@ report document_preview(const voice& in, const strategy& of, std::string_view fo
     constexpr std::string_view style =
         "main{max-width:1100px}table{margin-block:8px}td,th{vertical-align:top;text-align:start}td small{display:block}"
         ".period{background:var(--act)}.title{background:var(--act-soft);font-weight:700}";
-    std::string body = "<header><p class=\"kind\">" + escaped(of.kind) + "</p><h1>" + bdi(of.title) + "</h1></header>";
+    std::string body = "<header><p class=\"kind\">" + escaped(of.kind) + "</p><h1>" + bdi(of.title) + "</h1>" +
+        edition_html(of.edition) + "</header>";
     for (strategy_part part : of.parts) {
         std::string tables = document_table_html(part.table);
         for (const category_board::field& field : part.board.fields) {

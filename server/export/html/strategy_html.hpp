@@ -21,4 +21,7 @@ report strategy_file(const voice& in, const strategy& of, std::string_view font_
 // The Word file's text and tables as a page, without its charts.
 report document_preview(const voice& in, const strategy& of, std::string_view font_faces);
 
+// For the header of a page.
+std::string edition_html(const plan_edition& of);
+
 }  // namespace sawt::exporting

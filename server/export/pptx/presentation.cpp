@@ -14,6 +14,7 @@
 #include "server/export/content/slide_outline.hpp"
 #include "server/export/words.hpp"
 #include "server/export/pptx/word_cloud.hpp"
+#include "server/export/pptx/table_slides.hpp"
 
 #include <fmt/format.h>
 
@@ -31,7 +32,7 @@ using namespace fmt::literals;
 namespace {
 
 constexpr std::size_t bars_on_slide = 12;
-constexpr std::size_t table_rows_on_slide = 6;
+
 constexpr std::size_t title_length_max = 900;    // what its box holds in the smallest font
 constexpr std::size_t question_length_max = 70;  // in the note below a chart
 constexpr std::size_t points_in_quadrant = 6, point_length_max = 120;
@@ -52,7 +53,9 @@ public:
     void add_title() {
         ooxml::relationships links;
         links.add("slideLayout", pptx::title_layout);
-        const std::vector lines{about_.host, about_.held, about_.people, about_.sample, about_.warning};
+        std::vector lines{about_.host, about_.held, about_.people, about_.sample, about_.warning};
+        lines.insert(lines.end(), about_.edition.lines.begin(), about_.edition.lines.end());
+        if (!about_.edition.warning.empty()) lines.push_back(about_.edition.warning);
         const std::string shapes = pptx::placeholder(2, "ctrTitle", fitted({about_.title}, pptx::cover_title_box, 44)) +
             pptx::placeholder(3, "subTitle", fitted(lines, pptx::cover_text_box, 20)) + logos(links);
         add(shapes, links);
@@ -151,13 +154,10 @@ public:
 
     // A long table continues on further slides.
     void add_slide(const strategy_part& part) {
-        const auto& rows = part.table.rows;
-        const std::size_t slides = (rows.size() + table_rows_on_slide - 1) / table_rows_on_slide;
+        const std::size_t slides = pptx::slides_for_table(part.table, slide_content);
         for (std::size_t slide = 0; slide < slides; ++slide) {
-            const std::size_t first = (slide * rows.size() + slides - 1) / slides,
-                              end = ((slide + 1) * rows.size() + slides - 1) / slides;
             add(texts(part.title, {joined(part.paragraphs, " ")}, joined(part.notes, " ")) +
-                    frame(part.title, table(part.table, std::span(rows).subspan(first, end - first))),
+                    frame(part.title, table(part.table, pptx::rows_on_slide(part.table, slide, slides))),
                 content_links());
         }
     }
@@ -359,22 +359,30 @@ private:
             "graphic"_a = graphic);
     }
 
+    std::string cell_lines(const std::string& text, const std::string& attributes) const {
+        std::string xml;
+        for (std::size_t start = 0, end = 0; end != std::string::npos; start = end + 1) {
+            end = text.find('\n', start);
+            xml += paragraph(text.substr(start, end - start), attributes);
+        }
+        return xml;
+    }
+
     std::string cell(const strategy_cell& of, int points, bool is_head) const {
         const std::string format = size_of(points) + (is_head ? R"( b="1")" : "") + (of.missing ? R"( i="1")" : "") +
             (of.struck ? R"( strike="sngStrike")" : "");
         return fmt::format(
             R"(<a:tc><a:txBody><a:bodyPr/>{text}</a:txBody><a:tcPr anchor="ctr"><a:lnL><a:noFill/></a:lnL><a:lnR><a:noFill/></a:lnR>)"
             R"(<a:lnT><a:noFill/></a:lnT><a:lnB w="9525"><a:solidFill><a:srgbClr val="D8D2C6"/></a:solidFill></a:lnB>{fill}</a:tcPr></a:tc>)",
-            "text"_a = paragraph(of.text, format) + (of.beneath.empty() ? "" : paragraph(of.beneath, R"( sz="1200")")),
+            "text"_a =
+                cell_lines(of.text, format) + (of.beneath.empty() ? "" : cell_lines(of.beneath, R"( sz="1200")")),
             "fill"_a = fmt::format(R"(<a:solidFill><a:schemeClr val="{}"/></a:solidFill>)", is_head ? "bg2" : "bg1"));
     }
 
     // LibreOffice ignores a table's direction, so the columns are written in their visual order.
     std::string table(const strategy_table& of, std::span<const std::vector<strategy_cell>> rows) const {
         const auto column = [&](std::size_t i) { return is_rtl_ ? of.widths.size() - 1 - i : i; };
-        const bool has_long_text = std::ranges::any_of(
-            of.rows | std::views::join, [](const strategy_cell& one) { return one.text.size() > 200; });
-        const int points = has_long_text ? 12 : 16;
+        const int points = pptx::table_points(of);
         std::string grid, xml = R"(<a:tr h="396000">)";
         for (std::size_t i = 0; i < of.widths.size(); ++i) {
             grid += "<a:gridCol w=\"" +

@@ -73,6 +73,7 @@ void workbook::inside::add_formats() {
     format_set_font_strikeout(struck_title);
     number = format(false, false, "#,##0");
     fraction = format(false, false, "#,##0.0#");
+    fine_fraction = format(false, false, "#,##0.0###");
     percent = format(false, false, "0.0%");
     date = format(false, false, "yyyy-mm-dd hh:mm");
 }
@@ -155,6 +156,8 @@ boost::system::result<workbook_frame> workbook::finish(std::span<const std::uint
     const strategy_plan plan = translated(inside_->in, inside_->told.strategy.plan);
     inside_->write_framework(plan);
     inside_->write_funding(plan);
+    inside_->write_readings(plan);
+    inside_->write_revisions(plan);
     const lxw_error failed = workbook_close(std::exchange(inside_->book, nullptr));
     if (failed != LXW_NO_ERROR) return make_error_code(boost::system::errc::io_error);
     auto file = platform::file::adopt(inside_->path);

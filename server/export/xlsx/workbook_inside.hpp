@@ -29,7 +29,7 @@ struct workbook::inside {
 
     lxw_format *head = nullptr, *title = nullptr, *plain = nullptr, *wrapped = nullptr, *strong = nullptr,
                *wrapped_strong = nullptr, *struck = nullptr, *struck_title = nullptr, *number = nullptr,
-               *fraction = nullptr, *percent = nullptr, *date = nullptr, *time_head = nullptr;
+               *fraction = nullptr, *percent = nullptr, *date = nullptr, *time_head = nullptr, *fine_fraction = nullptr;
 
     inside(const exporting::minutes& of, const exporting::log_table& rows, std::string_view language,
         std::int64_t utc_offset)
@@ -51,6 +51,11 @@ struct workbook::inside {
     }
     void value(lxw_worksheet* on, lxw_row_t row, lxw_col_t column, std::uint64_t what) {
         worksheet_write_number(on, row, column, static_cast<double>(what), number);
+    }
+    // Of an indicator, with up to four decimals.
+    void measurement(lxw_worksheet* on, lxw_row_t row, lxw_col_t column, const std::optional<rational>& what) {
+        if (what)
+            worksheet_write_number(on, row, column, to_double(*what), denominator(*what) == 1 ? number : fine_fraction);
     }
     void share(lxw_worksheet* on, lxw_row_t row, lxw_col_t column, const rational& of_one) {
         worksheet_write_number(on, row, column, to_double(of_one), percent);
@@ -75,6 +80,8 @@ struct workbook::inside {
     lxw_worksheet* list_sheet(exporting::word name, std::initializer_list<std::pair<exporting::word, int>> columns);
     void write_framework(const strategy_plan& plan);
     void write_funding(const strategy_plan& plan);
+    void write_readings(const strategy_plan& plan);
+    void write_revisions(const strategy_plan& plan);
     void write_progress(lxw_worksheet* on, lxw_row_t row, lxw_col_t column, const plan_project& project);
     void write_ballot_sheet(std::size_t index, std::uint32_t last_row);
 };

@@ -7,7 +7,7 @@ namespace sawt::hall {
 
 void workbook::inside::write_progress(lxw_worksheet* on, lxw_row_t row, lxw_col_t column, const plan_project& project) {
     text(on, row, column++, project_status_name(in, project.status()));
-    text(on, row, column++, is_overdue(project, local_day(in, told.strategy.now)) ? "✓" : "");
+    text(on, row, column++, exporting::is_late(told.strategy.plan, project) ? "✓" : "");
     moment(on, row, column++, project.timeline.empty() ? 0 : project.timeline.back().at);
     text(on, row, column, latest_news_text(in, project), wrapped);
 }
@@ -26,9 +26,9 @@ void workbook::inside::write_timeline() {
     }
     worksheet_freeze_panes(on, 1, 0);
     lxw_row_t row = 0;
-    for (const auto& [project, update] : exporting::project_events(plan)) {
+    for (const auto& [project, update] : exporting::project_events(in, plan)) {
         moment(on, ++row, 0, update->at);
-        text(on, row, 1, project->id);
+        text(on, row, 1, project->item.empty() ? project->number : project->id);
         text(on, row, 2, project->what, wrapped);
         text(on, row, 3, project_status_name(in, update->status));
         text(on, row, 4, news_text(in, *update), wrapped);

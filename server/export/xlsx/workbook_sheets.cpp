@@ -13,6 +13,7 @@
 #include "server/export/content/participation_text.hpp"
 #include "server/export/content/strategy_parts.hpp"
 #include "server/export/content/reasons_text.hpp"
+#include "server/export/content/plan_changes.hpp"
 
 #include <algorithm>
 
@@ -33,6 +34,15 @@ std::size_t lines_of(std::string_view text, std::size_t width) {
     const std::size_t characters = width_of(text);
     return std::max<std::size_t>(
         1, (characters + characters / 8 + width - 1) / width);  // an eighth more, for words that go over
+}
+
+std::string project_changes_text(const voice& in, const plan_project& of, const std::string& money) {
+    const auto about = [&](word answer, const std::string& note) {
+        return note.empty() ? "" : std::string(in(answer)) + " · " + note;
+    };
+    return without_isolates(joined_nonempty({origin_note(in, of), about(words::plan_cost, cost_note(in, of, money)),
+                                                about(words::plan_by, deadline_note(in, of))},
+        "\n"));
 }
 
 // A column of the decisions: its head, its width in characters, and whether its texts may take several lines. Only what
@@ -134,7 +144,15 @@ void workbook::inside::write_plan() {
     const bool has_notes = !plan.not_adopted.empty() ||
         std::ranges::any_of(
             plan.objectives, [](const plan_objective& one) { return !one.tied_with.empty() || one.runoff; });
+    const auto note_column = static_cast<lxw_col_t>(columns.size());
     if (has_notes) columns.emplace_back(words::plan_note, 44);
+    const auto change_column = static_cast<lxw_col_t>(columns.size());
+    bool has_changes = false;
+    for_each_priority(plan, [&](const plan_objective& priority) {
+        for (const plan_project& one : priority.projects)
+            has_changes = has_changes || !project_changes_text(in, one, plan.money).empty();
+    });
+    if (has_changes) columns.emplace_back(words::changes_title, 50);
     std::vector<std::string> names;
     for (const auto& [name, width] : columns) {
         const auto column = static_cast<lxw_col_t>(names.size());
@@ -153,7 +171,7 @@ void workbook::inside::write_plan() {
         const auto begin = [&] {
             ++row;
             if (is_objective) value(on, row, 0, number);
-            if (!note.empty()) text(on, row, static_cast<lxw_col_t>(names.size() - 1), note, wrapped);
+            if (!note.empty()) text(on, row, note_column, note, wrapped);
             text(on, row, 1, in.text(objective.text), objective.annulled.empty() ? wrapped_strong : struck);
             if (objective.share) share(on, row, 2, *objective.share);
         };
@@ -169,8 +187,8 @@ void workbook::inside::write_plan() {
                 text(on, row, column++, without_directions(answer), wrapped);
             if (one.votes > 0) value(on, row, column, one.votes);
             if (one.is_chosen) text(on, row, static_cast<lxw_col_t>(column + 1), "✓");
-            if (is_objective ? is_followed(plan, one) : !one.timeline.empty())
-                write_progress(on, row, static_cast<lxw_col_t>(column + 2), one);
+            text(on, row, change_column, project_changes_text(in, one, plan.money), wrapped);
+            if (is_followed(plan, one)) write_progress(on, row, static_cast<lxw_col_t>(column + 2), one);
         }
     });
     worksheet_autofilter(on, 0, 0, row, static_cast<lxw_col_t>(names.size() - 1));

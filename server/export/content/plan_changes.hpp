@@ -1,0 +1,38 @@
+// How a plan differs from what was approved, and from what the room decided. All take the plan in the voice's language,
+// and give "" or no rows where nothing differs. Pure.
+#pragma once
+
+#include "server/export/content/strategy.hpp"
+
+#include <string>
+
+namespace sawt::exporting {
+
+// Notes beside a value, in change_notes.cpp.
+
+// "Approved: 90,000 EUR"
+std::string approved_note(const voice& in, const std::string& approved, const std::string& now);
+std::string approved_total_note(const voice& in, const strategy_plan& plan, const std::string& money);
+
+// The approved value, and the room's if that is yet another.
+std::string cost_note(const voice& in, const plan_project& of, const std::string& money);
+std::string deadline_note(const voice& in, const plan_project& of);
+
+// For a column that adds up, in which a dropped project has only its approved cost.
+std::string counted_cost_note(const voice& in, const plan_project& of, const std::string& money);
+
+// That the organisers added it or took it up, which of its answers they changed, and that the room dropped it.
+std::string origin_note(const voice& in, const plan_project& of);
+
+// The sentence that lists the planned projects which the organisers added or changed.
+std::string organisers_changes_text(const voice& in, const strategy_plan& plan);
+
+// Whether the active projects are exactly those that the room selected or proposed.
+bool has_rooms_projects(const strategy_plan& plan);
+
+// Tables, in change_tables.cpp.
+
+strategy_part revisions_part(const voice& in, const strategy_plan& plan);
+strategy_part corrections_part(const voice& in, const strategy_plan& plan);
+
+}  // namespace sawt::exporting

@@ -1,0 +1,64 @@
+#include "server/export/content/plan_edition.hpp"
+
+#include "server/export/content/strategy_parts.hpp"
+#include "server/export/html.hpp"
+#include "server/export/words.hpp"
+
+namespace sawt::exporting {
+
+namespace {
+
+std::string issue_number(const voice& in, const plan_issue& of) { return in.number(std::uint64_t{of.number}); }
+
+// In the time zone in which it was recorded, so that every computer prints the same day.
+std::string issue_day(const voice& in, const plan_issue& of, utc_seconds at) {
+    return due_text(in, day_at(at, of.utc_offset));
+}
+
+std::string log_position_text(const voice& in, const plan_issue& of) {
+    return in(words::edition_entry, in.digits(std::to_string(of.entry))) + " · " +
+        in(words::pair, in(words::check_code), isolated(of.check));
+}
+
+std::string withdrawal_text(const voice& in, const plan_issue& of) {
+    if (!of.withdrawn) return {};
+    const std::string when = in(words::edition_withdrawn, issue_day(in, of, of.withdrawn->at));
+    return of.withdrawn->reason.empty() ? when : in(words::pair, when, isolated(in.translation(of.withdrawn->reason)));
+}
+
+std::string approval_line(const voice& in, const approved_version& of) {
+    const std::string day = due_text(in, of.date);
+    return in(words::edition_version, issue_number(in, of)) + " · " +
+        (of.body.empty() ? day : in(words::edition_approved, isolated(in.translation(of.body)), day));
+}
+
+plan_edition report_edition(const voice& in, const strategy_plan& plan, const std::optional<issued_report>& issued) {
+    const std::string name(in(words::progress_report)),
+        basis = plan.version ? in(words::pair, in(words::edition_against), approval_line(in, *plan.version))
+                             : std::string(in(words::edition_unapproved));
+    if (!issued) return {name, {basis}, std::string(in(words::edition_draft))};
+    const std::string when = in(words::edition_issued, issue_day(in, *issued, issued->recorded_at));
+    return {name + " " + issue_number(in, *issued), {when + " · " + log_position_text(in, *issued), basis},
+        withdrawal_text(in, *issued)};
+}
+
+}  // namespace
+
+plan_edition edition_of(const voice& in, const strategy_record& told) {
+    const strategy_plan& plan = told.plan;
+    if (plan.period && !plan.is_version) return report_edition(in, plan, plan.period->issued);
+    if (!plan.version) {
+        if (!told.omits_progress) return {};
+        return {"", {std::string(in(words::edition_unapproved)) + " " + std::string(in(words::edition_no_progress))}};
+    }
+    const approved_version& version = *plan.version;
+    if (plan.is_version)
+        return {in(words::edition_version, issue_number(in, version)),
+            {approval_line(in, version), log_position_text(in, version)}, withdrawal_text(in, version)};
+    // Texts and funding change without a revision, so the current plan never claims to be the version itself.
+    const std::string label =
+        in(plan.revisions.empty() ? words::edition_based : words::edition_changed, issue_number(in, version));
+    return {label, {label, approval_line(in, version)}};
+}
+
+}  // namespace sawt::exporting

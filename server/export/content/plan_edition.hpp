@@ -1,0 +1,21 @@
+// Which version or report a document shows, for its first page. Pure.
+#pragma once
+
+#include "server/export/content/minutes.hpp"
+#include "server/export/voice.hpp"
+
+#include <string>
+#include <vector>
+
+namespace sawt::exporting {
+
+// All of it is empty for the current plan before any approval.
+struct plan_edition {
+    std::string label{};               // "Version 2", for the footer
+    std::vector<std::string> lines{};  // who approved it and when, and its place in the log
+    std::string warning{};             // that it is a draft, or was withdrawn
+};
+
+plan_edition edition_of(const voice& in, const strategy_record& told);
+
+}  // namespace sawt::exporting
