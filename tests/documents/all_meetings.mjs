@@ -17,8 +17,8 @@ function releaseMeeting(file) {
 }
 
 async function recordedMeeting(name) {
-  const { REPORT_DATES } = await import(`./meetings/${name}.mjs`);
-  return { name, archive: archiveOf(name), report_dates: REPORT_DATES };
+  const { REPORT_DATES, EDITIONS } = await import(`./meetings/${name}.mjs`);
+  return { name, archive: archiveOf(name), report_dates: REPORT_DATES, editions: EDITIONS };
 }
 
 export const meetings = [

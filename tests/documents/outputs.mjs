@@ -14,7 +14,7 @@ import { slidesText, wordText, workbookText } from './office_text.mjs';
 
 /** What is overdue depends on the day, and printed times on the zone. */
 const TODAY = Date.parse('2027-09-01T10:00:00Z');
-const ZONE = 'EET-2';
+export const ZONE = 'EET-2';
 
 const DIRECTION_MARKS = /[\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069\ufeff]/gu;
 
@@ -68,12 +68,13 @@ async function documentsIn(workshop, lang, archive, has_cards) {
   };
 }
 
-/** The strategy as adopted, and a progress report for each date. @param {string[]} [dates] */
-async function historyIn(workshop, lang, dates) {
-  if (!dates) return {};
-  const word = async (route) => wordText(await download(workshop, `${route}&lang=${lang}`)),
-    texts = { adopted: await word('strategy.docx?as=adopted') };
-  for (const date of dates) texts[`progress_${date}`] = await word(`progress.docx?date=${date}`);
+/** The Word files of `editions`. With `report_dates`, also the strategy as adopted and a progress report for each date. */
+async function historyIn(workshop, lang, { report_dates, editions }) {
+  const routes = { ...editions, ...(report_dates && { adopted: 'strategy.docx?as=adopted' }) },
+    texts = {};
+  for (const date of report_dates ?? []) routes[`progress_${date}`] = `progress.docx?date=${date}`;
+  for (const [name, route] of Object.entries(routes))
+    texts[name] = wordText(await download(workshop, `${route}&lang=${lang}`));
   return texts;
 }
 
@@ -94,7 +95,7 @@ async function ballotFiles(workshop) {
 
 /**
  * @param {import('node:test').TestContext} t
- * @param {{archive: string, code?: string, report_dates?: string[]}} meeting a data folder as a .tar.gz, and the workshop in it if there are several
+ * @param {{archive: string, code?: string, report_dates?: string[], editions?: Record<string, string>}} meeting a data folder as a .tar.gz, and the workshop in it if there are several
  * @param {string} folder a temporary one, for the data
  * @returns {Promise<Map<string, string>>} by file name
  */
@@ -121,7 +122,7 @@ export async function outputsOf(t, meeting, folder) {
   for (const lang of ['en', 'ar'].filter((each) => agenda.languages.includes(each))) {
     const documents = {
       ...(await documentsIn(workshop, lang, archive, has_cards)),
-      ...(await historyIn(workshop, lang, meeting.report_dates)),
+      ...(await historyIn(workshop, lang, meeting)),
     };
     for (const [name, text] of Object.entries(documents)) texts[`${name}.${lang}.txt`] = text;
   }
