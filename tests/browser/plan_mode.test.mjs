@@ -8,24 +8,31 @@ import { StrategyDay } from '../plan/strategy_day.mjs';
 import { until } from '../support/until.mjs';
 import { violationsWherePossible } from './room/axe.mjs';
 import { Desk } from './room/people.mjs';
+import {
+  addsProject,
+  approves,
+  entersPeriod,
+  fillsPlan as fill,
+  issuesReport,
+  opensSection,
+  planIs as hasStatus,
+  revises,
+  savesPeriod,
+  savesRevision,
+  seesCount,
+} from './room/plan_steps.mjs';
 import { inEachEngine } from './room/suite.mjs';
 
-const field = (end) => `[data-plan-field$="${end}"] :is(input, textarea)`;
+const field = (name) => `[data-field="plan-${name}"]`;
 const countOf = (desk, selector) => desk.page.eval((where) => document.querySelectorAll(where).length, selector);
-const hasStatus = (desk, status) =>
-  until(`the plan is ${status}`, () => countOf(desk, `[data-plan-status="${status}"]`));
-const savedAt = async (day, key) => JSON.parse(await day.running.read('strategy')).fields[key]?.value;
+const registerOf = async (day, query = '') => JSON.parse(await day.running.read(`register${query}`));
+const savedAt = async (day, name) => (await registerOf(day)).strategy[name];
 
-async function fill(desk, end, text) {
-  await desk.fills(field(end), text);
-  await desk.page.eval(() => document.activeElement.blur());
-}
-
-async function typeOver(desk, end, text) {
+async function typeOver(desk, name, text) {
   await desk.page.eval((where) => {
     document.querySelector(where).focus();
     document.querySelector(where).select();
-  }, field(end));
+  }, field(name));
   await desk.page.typeAtCursor(text);
 }
 
@@ -43,18 +50,18 @@ inEachEngine('the Plan mode', (place) => {
     await day.whole();
     const desk = await editor(t, day);
     assert.equal(await countOf(desk, '[data-gap="background"]'), 1);
-    await fill(desk, 'strategy:background', 'Exports have halved.\nTanneries are closing.');
+    await fill(desk, 'background', 'Exports have halved.\nTanneries are closing.');
     await hasStatus(desk, 'saved');
     assert.equal(await countOf(desk, '[data-gap="background"]'), 0);
 
     await desk.click('[data-project-section]');
     await desk.click('[data-act="add-funding"]');
-    await fill(desk, '/source', 'Sample fund');
-    await fill(desk, '/amount', 'plenty');
+    await fill(desk, 'funder', 'Sample fund');
+    await fill(desk, 'amount', 'plenty');
     await hasStatus(desk, 'stuck');
-    assert.equal(await desk.valueIn(field('/amount')), 'plenty');
+    assert.equal(await desk.valueIn(field('amount')), 'plenty');
     assert.deepEqual(await violationsWherePossible(desk.page), []);
-    await fill(desk, '/amount', '١٢٠٠٠');
+    await fill(desk, 'amount', '١٢٠٠٠');
     await hasStatus(desk, 'saved');
 
     await desk.click('[data-act="preview-strategy"]');
@@ -81,36 +88,38 @@ inEachEngine('the Plan mode', (place) => {
     await desk.seesTextIn('dialog[open]', 'could reveal one participant’s answer');
     await desk.click('dialog[open] [data-act="cancel"]');
     await desk.picks('[data-field="baseline-from-room"]', '0');
-    await until('the baseline is shown', async () => (await desk.valueIn(field('/baseline'))) === '12');
+    await until('the baseline is shown', async () => (await desk.valueIn(field('baseline'))) === '12');
     await hasStatus(desk, 'saved');
     const word = (await wordOf(day)).map(({ text }) => text).join('\n');
     assert.match(word, /\(employees\)\n12\n.*Median of 5 participants.*How many do you employ\?/u);
 
-    await fill(desk, '/unit', '');
-    await fill(desk, '/target', '35 %');
-    await desk.seesTextIn('body', 'The baseline now means 12%');
+    await fill(desk, 'unit', '');
+    await fill(desk, 'target', '35 %');
     await hasStatus(desk, 'saved');
-    assert.ok((await wordOf(day)).some(({ text }) => text === '35%'));
-    await typeOver(desk, '/unit', 'of members');
-    assert.equal(await desk.valueIn(field('/unit')), '% of members');
-    await fill(desk, '/unit', '%');
-    await typeOver(desk, '/unit', 'members');
-    assert.equal(await desk.valueIn(field('/unit')), 'members');
+    assert.ok(!(await wordOf(day)).some(({ text }) => text.includes('12%')));
+    await desk.click('[data-act="all-percentages"]');
+    await hasStatus(desk, 'saved');
+    assert.ok((await wordOf(day)).some(({ text }) => text === 'at least 35%'));
+    await typeOver(desk, 'unit', 'of members');
+    assert.equal(await desk.valueIn(field('unit')), '% of members');
+    await fill(desk, 'unit', '%');
+    await typeOver(desk, 'unit', 'members');
+    assert.equal(await desk.valueIn(field('unit')), 'members');
     await desk.seesTextIn('body', 'Type only the number in that unit');
 
-    await fill(desk, '/unit', '');
-    await typeOver(desk, '/target', '5000 dollars');
-    assert.equal(await desk.valueIn(field('/unit')), 'dollars');
-    await fill(desk, '/target', '500 m');
-    await fill(desk, '/unit', 'metres');
+    await fill(desk, 'unit', '');
+    await typeOver(desk, 'target', '5000 dollars');
+    assert.equal(await desk.valueIn(field('unit')), 'dollars');
+    await fill(desk, 'target', '500 m');
+    await fill(desk, 'unit', 'metres');
     await hasStatus(desk, 'saved');
     assert.ok(
-      (await wordOf(day)).some(({ text }) => text === '500'),
+      (await wordOf(day)).some(({ text }) => text === 'at least 500'),
       'a figure is read again in its new unit',
     );
   });
 
-  test('an indicator takes readings in a workshop without projects', async (t) => {
+  test('without group work, a plan takes readings and projects, removing can be undone, and it has a public page', async (t) => {
     const options = ['a', 'b'].map((id) => ({ id, text: `Sample ${id}` })),
       items = [{ id: 'v', kind: 'vote', title: 'Sample', method: 'plurality', role: 'priorities', options }],
       day = await StrategyDay.open(t, { items, languages: ['ar', 'en'], translations: { عضو: { en: 'members' } } }),
@@ -127,24 +136,100 @@ inEachEngine('the Plan mode', (place) => {
     });
     const desk = await editor(t, day);
     await desk.click('[data-act="plan-progress"]');
-    await desk.click('[data-act="add-reading"]');
+    const readings = async () =>
+      (await registerOf(day)).strategy.indicators[0].readings.map(({ date, value }) => `${date} ${value}`);
     await desk.fills('[data-field="reading"]', '4%');
-    await desk.click('[data-act="reading-save"]');
     await desk.seesTextIn('body', 'Type only the number in that unit');
-    await desk.fills('[data-field="reading"]', '4 members');
-    await desk.fills('[data-field="reading-month"]', '2026-01');
-    await desk.click('[data-act="reading-save"]');
-    await until('the reading is saved', async () => (await savedAt(day, `${row}/reading/2026-01`)) === '4');
-    await desk.seesTextIn('body', '38%');
-    await desk.click('[data-act="add-reading"]');
+    await entersPeriod(desk, { readings: ['4 members'] });
+    await desk.fills('[data-field="report-date"]', '2025-01-31');
+    await desk.click('[data-act="move-figures"]');
+    await hasStatus(desk, 'saved');
+    assert.deepEqual(await readings(), ['2025-01-31 4']);
+    await desk.seesTextIn('[data-indicator]', '38%');
+    await desk.fills('[data-field="report-date"]', '2025-02-28');
     await desk.fills('[data-field="reading"]', '50');
-    await desk.seesTextIn('[data-form="reading"]', 'far beyond the target');
-    await desk.fills('[data-field="reading-month"]', '2026-02');
-    await desk.click('[data-act="reading-save"]');
-    await desk.seesTextIn('[data-indicator] .warning', 'The reading for February 2026 is far beyond the target');
-    await desk.seesTextIn('body', 'Earlier: 4 (January 2026)');
-    await desk.seesTextIn('body', 'Sample indicator (members)');
-    await desk.picks('[data-field="document-language"]', 'en');
+    await desk.seesTextIn('[data-indicator]', 'far beyond the target');
+    await desk.click('[data-act="reading-details"]');
+    await desk.click('[data-act="remove-reading"]');
+    await savesPeriod(desk);
+    assert.deepEqual(await readings(), ['2025-02-28 50']);
+    await desk.click('[data-act="progress-undo"]');
+    await hasStatus(desk, 'saved');
+    assert.deepEqual(await readings(), ['2025-01-31 4']);
+
+    await opensSection(desk, 'strategy');
+    await desk.click('[data-act="remove-indicator"]');
+    await desk.seesTextIn('[data-removed]', 'Readings removed with it: 1');
+    await desk.click('[data-act="restore-indicator"]');
+    await fill(desk, 'unit', 'firms');
+    await desk.click('[data-act="readings-clear"]');
+    await savesRevision(desk);
+    assert.deepEqual(await readings(), []);
+    await desk.click('[data-act="restore-readings"]');
+    await until('the reading is back', async () => (await readings()).length === 1);
+
+    await addsProject(desk, { objective: '1', title: 'Sample course', cost: '35,000' });
+    await desk.click('[data-act="drop-project"]');
+    await desk.click('[data-act="take-up-project"]');
+    await until('the project is back', async () => (await registerOf(day)).totals.cost?.upto === '35000');
+
+    await opensSection(desk, 'governance');
+    await desk.click('[data-act="publish-plan"]');
+    await seesCount(desk, '[data-act="open-plan"]', 1);
+    const page = await desk.page.eval(async () =>
+      (await fetch(document.querySelector('[data-act="open-plan"]').pathname)).text(),
+    );
+    assert.match(page, /Sample a/u);
+  });
+
+  test('the downloaded plan is approved, revised with reasons, and reported on for a period that has ended', async (t) => {
+    const day = await StrategyDay.open(t);
+    await day.whole();
+    const desk = await editor(t, day),
+      projectIn = async (query) => (await registerOf(day, query)).objectives[0].projects[0];
+    await opensSection(desk, '1.1');
+    await fill(desk, 'cost', '90000');
+    await fill(desk, 'target', 'at least 20 firms');
+    await seesCount(desk, '[data-row] > [data-plan-field="bound"]', 1);
+    await fill(desk, 'target_date', '6/2025');
+    await desk.click('[data-act="download-strategy"]');
+    await seesCount(desk, '[data-act="download-strategy"][aria-disabled]', 0);
+    await fill(desk, 'cost', '95000');
+    await approves(desk, { body: 'Sample board', date: '2025-01-15', state: 'download' });
+    assert.equal((await projectIn('?version=1')).cost.upto, '90000');
+
+    await opensSection(desk, '1.1');
+    const { entry } = await registerOf(day);
+    await typeOver(desk, 'cost', '110000');
+    await savesRevision(desk, { reason: 'The tender was higher', from: '2025-05-03' });
+    assert.equal((await registerOf(day)).entry, entry + 1);
+    await desk.seesTextIn('[data-plan-field="cost"]', '90,000');
+    await revises(desk, 'target', '15', { reason: 'The laboratory opened late', from: '2025-05-03' });
+    await desk.click('[data-act="add-funding"]');
+    await fill(desk, 'funder', 'Sample fund');
+    await fill(desk, 'amount', '60000');
+    await desk.picks(field('committed'), 'on');
+    await desk.click('[data-act="date-funding"]');
+    await desk.fills('[data-field="funding-from"]', '2025-06-01');
+    await desk.click('[data-act="funding-date-save"]');
+    await seesCount(desk, '[data-form="funding-date"]', 0);
+    await addsProject(desk, { objective: '1', title: 'Sample fair', reason: 'A donor offered it' });
+
+    await opensSection(desk, 'progress');
+    await entersPeriod(desk, { date: '2025-06-30', readings: ['16'], projects: { 1.1: { spent: '84000' } } });
+    await desk.seesTextIn('[data-indicator]', 'Revised target met');
+    await issuesReport(desk);
+    assert.deepEqual(await violationsWherePossible(desk.page), []);
+    const { cost, spent, status, funding } = await projectIn('?report=1');
+    assert.deepEqual([cost.upto, spent, status, funding.committed], ['110000', '84000', 'in-progress', '60000']);
+
+    await opensSection(desk, 'versions');
+    await desk.seesTextIn('[data-difference="cost"]', 'The tender was higher');
+    await desk.seesTextIn('[data-difference="project-added"]', 'A donor offered it');
+    await desk.click('[data-act="withdraw-report"]');
+    await desk.fills('[data-field="withdrawal-reason"]', 'Issued too early');
+    await desk.click('[data-act="withdrawal-save"]');
+    await desk.seesTextIn('[data-report] [data-part="withdrawn"]', 'Issued too early');
   });
 
   test('the languages of the documents and of the writing are kept', async (t) => {
@@ -156,9 +241,10 @@ inEachEngine('the Plan mode', (place) => {
           /\d+/u.exec(await desk.page.eval(() => document.querySelector('[data-act="plan-translations"]').textContent)),
         );
     await desk.picks('[data-field="document-language"]', 'fr');
-    await fill(desk, 'strategy:vision', 'Un cuir reconnu');
-    await fill(desk, 'strategy:end', 'december 2029');
-    await until('the month is read', async () => (await savedAt(day, 'strategy:end')) === '2029-12');
+    await fill(desk, 'vision', 'Un cuir reconnu');
+    await fill(desk, 'end', 'december 2029');
+    await until('the month is read', async () => (await savedAt(day, 'end')) === '2029-12');
+    await hasStatus(desk, 'saved');
     const before = await missing();
     await desk.picks('[data-field="plan-language"]', 'fr');
     await until('the vision counts as French', async () => (await missing()) === before - 1);
@@ -171,24 +257,26 @@ inEachEngine('the Plan mode', (place) => {
     const day = await StrategyDay.open(t);
     await day.whole();
     const [first, second] = [await editor(t, day), await editor(t, day)];
-    await first.fills(field('strategy:vision'), 'Typed before a reload');
+    await first.fills(field('vision'), 'Typed before a reload');
+    await first.page.eval(() => history.replaceState(null, '', `?mode=results${location.hash}`));
     await first.page.reload();
+    await until('the draft is saved', async () => (await savedAt(day, 'vision')) === 'Typed before a reload');
     await first.click('[data-act="mode-plan"]');
-    await until('the draft is saved', async () => (await savedAt(day, 'strategy:vision')) === 'Typed before a reload');
+    await hasStatus(first, 'saved');
 
     await day.running.kill();
-    await fill(first, 'strategy:background', 'First');
-    await fill(second, 'strategy:background', 'Second');
+    await fill(first, 'background', 'First');
+    await fill(second, 'background', 'Second');
     await hasStatus(first, 'waiting');
     await day.running.restart();
     const hasConflict = (desk) =>
       desk.page.eval(() => !!document.querySelector('[data-part="conflict"]')?.checkVisibility());
     await until('one editor is asked', async () => (await hasConflict(first)) || hasConflict(second));
     const [asked, own, other] = (await hasConflict(first)) ? [first, 'First', 'Second'] : [second, 'Second', 'First'];
-    assert.equal(await savedAt(day, 'strategy:background'), other);
-    assert.equal(await asked.valueIn(field('strategy:background')), own);
+    assert.equal(await savedAt(day, 'background'), other);
+    assert.equal(await asked.valueIn(field('background')), own);
     await asked.click('[data-act="keep-mine"]');
     await hasStatus(asked, 'saved');
-    assert.equal(await savedAt(day, 'strategy:background'), own);
+    assert.equal(await savedAt(day, 'background'), own);
   });
 });

@@ -6,7 +6,7 @@ import { formatDate } from './dates.js';
 
 /**
  * An exact amount, or a range with both of its ends.
- * @param {Pick<I18n, 't' | 'number'>} i18n @param {import('./wire.js').Cost} cost @param {string} [money]
+ * @param {Pick<I18n, 't' | 'number'>} i18n @param {{above: number | string, upto?: number | string}} cost @param {string} [money]
  */
 export function costText(i18n, { above, upto }, money = '') {
   const cost = `${i18n.number(upto ?? above)} ${money}`.trim();

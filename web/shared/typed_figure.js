@@ -12,6 +12,7 @@ import { westernDigits } from './numbers.js';
  * @property {string[]} units the field's unit in each language that has it
  * @property {boolean} [is_money] even if the unit is no known currency
  * @property {boolean} [is_whole] fractions are not allowed, so "1.200" is 1200
+ * @property {boolean} [has_four_decimals] instead of at most three; only the console has such fields
  */
 /**
  * @typedef {object} Digits
@@ -25,8 +26,11 @@ import { westernDigits } from './numbers.js';
 const LENGTH_MAX = 300;
 const PARTS = /^([-−–]?)(\D*)(\d+(?:[.,٫٬'’ ]\d+)*)([^]*)$/u;
 
-/** @param {string} number digits with single signs between them @returns {Digits | null} */
-function digitsIn(number) {
+/** @param {FigureField} field */
+const thousandsSign = ({ lang }) => LANGUAGES[lang]?.thousands.replace('٬', ',');
+
+/** @param {string} number digits with single signs between them @param {FigureField} field @returns {Digits | null} */
+function digitsIn(number, field) {
   const groups = number.split(/\D/u),
     signs = [...number.replace(/\d/gu, '').replace(/['’]/gu, ' ')],
     last = signs[signs.length - 1] ?? '',
@@ -36,7 +40,9 @@ function digitsIn(number) {
       at === 0
         ? length <= 3 && signs[0] !== '٫'
         : signs[at - 1] === signs[0] && (length === 3 || (length === 2 && signs[0] === ',' && at + 1 < groups.length));
-  if (fraction.length > 3 || (groups.length > 1 && !groups.every(isGroup))) return null;
+  // "12,0000" is more likely mistyped thousands.
+  const decimals = field.has_four_decimals && (number[0] === '0' || last !== thousandsSign(field)) ? 4 : 3;
+  if (fraction.length > decimals || (groups.length > 1 && !groups.every(isGroup))) return null;
   const digits = { whole: groups.join(''), fraction };
   if (last !== '.' && last !== ',') return { ...digits, ambiguous: '', point: '' };
   if (!has_fraction) return { ...digits, ambiguous: '', point: last === '.' ? ',' : '.' };
@@ -60,7 +66,7 @@ export function figureIn(typed, field) {
   // "1200,-" has no cents.
   const has_no_cents = /^[.,][-–—]/u.test(rest),
     after = has_no_cents ? rest.slice(2) : rest,
-    digits = digitsIn(has_no_cents ? `${number}${rest[0]}00` : number),
+    digits = digitsIn(has_no_cents ? `${number}${rest[0]}00` : number, field),
     units = field.units.filter(Boolean);
   if (!digits) return 'unreadable';
   for (const unit of units.length > 0 ? units : ['']) {
@@ -89,7 +95,7 @@ export function readFigure(typed, field) {
   const { ambiguous, power, whole } = figure;
   if (!ambiguous) return { readings: [valueOf(figure)] };
   const is_thousands =
-    (field.is_whole || ambiguous === LANGUAGES[field.lang]?.thousands.replace('٬', ',')) &&
+    (field.is_whole || ambiguous === thousandsSign(field)) &&
     power === 0 &&
     whole.length <= 3 &&
     !field.units.some((unit) => threeDecimalsSign(unit) === ambiguous);

@@ -1,57 +1,52 @@
 // What a funder may miss in the plan. Pure.
 
-import { toNumber } from '../../shared/numbers.js';
-import { FIRST_INDICATOR, STRATEGY, indicatorIds, partsOf, rowIds } from './outline.js';
+import { FIRST, partsOf } from './register.js';
 
-/** @typedef {import('./outline.js').Values} Values */
-/** @typedef {{name: string, sections: {target: string, number?: string}[]}} Gap */
+/** @import {Project, Register} from '../../shared/register_types.d.ts' */
+/** @typedef {{name: string, sections: {id: string, number?: string}[]}} Gap */
 
-export const GOVERNANCE = 'governance';
-
-/** @param {Values} values @param {{target: string, sign?: T}} owner @returns {(string | false)[]} */
-function indicatorGaps(values, owner) {
-  return indicatorIds(values, owner).flatMap((id) => {
-    const has = (/** @type {string} */ field) => `${owner.target}:indicator/${id}/${field}` in values,
-      is_given = id === FIRST_INDICATOR && !!owner.sign;
-    if (is_given && !has('baseline') && !has('target')) return [];
+/** @param {import('./register.js').Owner} owner @returns {(string | false)[]} */
+const indicatorGaps = (owner) =>
+  owner.indicators.flatMap(({ id, name, kind, baseline, baseline_words, targets, source }) => {
+    const has_baseline = baseline !== undefined || baseline_words !== '';
+    if ('sign' in owner && id === FIRST && !has_baseline && targets.length === 0) return [];
     return [
-      !is_given && !has('name') && 'indicator_name',
-      !has('target') && !has('target_date') && 'target',
-      has('target') && !has('baseline') && 'baseline',
-      !has('source') && 'source',
+      !Object.values(name).some(Boolean) && 'indicator_name',
+      targets.length === 0 && 'target',
+      kind === 'level' && targets.length > 0 && !has_baseline && 'baseline',
+      !source && 'source',
     ];
   });
-}
 
-/** @param {Values} values @param {import('./outline.js').Project} project @returns {(string | false)[]} */
-function projectGaps(values, { target, by, cost, funding }) {
-  const start = values[`${target}:start`],
-    list = `${target}:funding`;
-  return [
-    !start && 'start',
-    !!start && !!by && start > by && 'late_start',
-    !cost && 'cost',
-    toNumber(funding.needed.above) > toNumber(funding.requested) && 'funding',
-    rowIds(values, list).some((id) => !values[`${list}/${id}/amount`] || !values[`${list}/${id}/source`]) && 'funder',
-  ];
-}
+/** @param {Project} project @returns {(string | false)[]} */
+const projectGaps = ({ start, by, cost, funding, sources }) => [
+  !start && 'start',
+  !!start && !!by && start > by && 'late_start',
+  !cost && 'cost',
+  Number(funding.needed.above) > Number(funding.requested) && 'funding',
+  sources.some(({ name, amount }) => !name || Number(amount) === 0) && 'funder',
+];
 
-/** @param {import('./outline.js').Outline} outline @param {Values} values @returns {Gap[]} each kind once, with where it is */
-export function gapsOf(outline, values) {
-  const lacks = (/** @type {string} */ field) => !values[`${STRATEGY}:${field}`] && field,
-    strategy = { target: STRATEGY };
+/** @param {Register} register @returns {Gap[]} each kind once, with where it is */
+export function gapsOf(register) {
+  const { strategy } = register;
   /** @type {[Gap['sections'][0], (string | false)[]][]} */
   const found = [
-    [strategy, [!outline.vision && lacks('vision'), lacks('background'), ...indicatorGaps(values, strategy)]],
+    [
+      strategy,
+      [
+        !strategy.voted_vision && !strategy.vision && 'vision',
+        !strategy.background && 'background',
+        ...indicatorGaps(strategy),
+      ],
+    ],
   ];
-  for (const part of partsOf(outline)) {
-    const own = 'projects' in part ? [!values[`${part.target}:risks`] && 'risks'] : projectGaps(values, part);
-    found.push([
-      part,
-      [indicatorIds(values, part).length === 0 && 'indicator', ...own, ...indicatorGaps(values, part)],
-    ]);
+  for (const part of partsOf(register)) {
+    if ('status' in part ? part.status === 'dropped' : part.dropped_by_room) continue;
+    const own = 'projects' in part ? [!part.risks && 'risks'] : projectGaps(part);
+    found.push([part, [part.indicators.length === 0 && 'indicator', ...own, ...indicatorGaps(part)]]);
   }
-  found.push([{ target: GOVERNANCE }, [lacks('governance')]]);
+  found.push([{ id: 'governance' }, [!strategy.governance && 'governance']]);
   return [...new Set(found.flatMap(([, names]) => names))].flatMap((name) =>
     name ? [{ name, sections: found.filter(([, names]) => names.includes(name)).map(([section]) => section) }] : [],
   );

@@ -1,142 +1,175 @@
 // The indicators of the vision, an objective or a project.
 
-import { isNumberQuestion } from '../../shared/histogram.js';
-import { unitOf } from '../../shared/unit.js';
-import { decimal } from '../../shared/numbers.js';
-import { standingRound } from '../../shared/result.js';
-import { itemsInOrder, tallyOf } from '../../shared/store.js';
-import { useDesk } from '../components/context.js';
-import { confirmDialog } from '../components/dialog.jsx';
-import { Select } from '../components/fields.jsx';
-import { usePlan } from './context.js';
-import { PlanField, Rows } from './fields.jsx';
-import { FIRST_INDICATOR, indicatorIds, textIn } from './outline.js';
+import { useRef, useState } from 'preact/hooks';
+import { ButtonRow } from '../components/button.jsx';
+import { Disclosure } from '../components/fields.jsx';
+import { newId, usePlan } from './context.js';
+import { PlanField, PlanSelect } from './fields.jsx';
+import { FIRST, isSameRow, textIn } from './register.js';
+import { ChangeButton, HeldChanges } from './revision.jsx';
+import { BaselineFromRoom } from './room_baseline.jsx';
+import { Rows } from './rows.jsx';
+import { TargetField } from './target_field.jsx';
+import { PERCENT } from './typed_value.js';
+import { keyOf, targetText, whenText } from './wording.js';
 
-/** The medians and totals of the closed number questions. @param {State} state */
-const roomFigures = (state) =>
-  itemsInOrder(state)
-    .filter((item) => isNumberQuestion(item) && item.status === 'closed')
-    .flatMap((item) => {
-      const { stats, decision, turnout, sensitive } =
-          /** @type {any} */ (tallyOf(state, item.id, standingRound(item))?.result) ?? {},
-        figures = decision?.is === 'opinion' ? stats?.[item.options?.[0].id ?? ''] : undefined;
-      return ['median', 'total'].flatMap((name) =>
-        figures?.[name] === undefined
-          ? []
-          : [
-              {
-                item,
-                name,
-                value: decimal(figures[name]),
-                n: turnout.counted,
-                is_sensitive: sensitive && name === 'total',
-              },
-            ],
-      );
-    });
+/** @import {Owner, Row} from './register.js' */
 
-/** @param {string} text */
-const wordingOf = (text) => text.replace(/\P{L}/gu, '');
+const KINDS = ['level', 'total', 'milestone'];
+const BOUNDS = ['at-least', 'at-most', 'more-than', 'less-than'];
+const TARGET_FIELDS = ['target', 'target_words', 'target_date'];
 
-/** @param {{row: string}} props */
-function BaselineFromRoom({ row }) {
-  const desk = useDesk(),
-    { t, i18n, state } = desk,
-    { store, outline, values } = usePlan(),
-    figures = roomFigures(state);
-  if (figures.length === 0) return null;
-  /** @param {(typeof figures)[number]} figure */
-  const sourceOf = ({ item, name, n }) => t(`strategy_source_${name}`, { title: i18n.pick(item.title).text, n });
-  /** What the organisers have typed stays. @param {(typeof figures)[number]} figure */
-  function take(figure) {
-    const { item, value } = figure,
-      inLine = (/** @type {string} */ text) =>
-        [...text.replace(/\p{Cf}/gu, '').replace(/\s+/gu, ' ')].slice(0, outline.limits.line).join('');
-    // Such a source describes the figure that is being replaced, perhaps with another number of answers.
-    const isGenerated = (/** @type {string} */ part) =>
-        figures.some((one) => wordingOf(part) === wordingOf(inLine(sourceOf(one)))),
-      typed = (values[`${row}/source`] ?? '').split(' · ').filter((part) => part && !isGenerated(part));
-    return store.set({
-      [`${row}/baseline`]: value,
-      [`${row}/unit`]: values[`${row}/unit`] || inLine(i18n.pick(unitOf(item)).text),
-      [`${row}/source`]: inLine([...typed, sourceOf(figure)].join(' · ')),
-    });
+/** @param {{row: Row, owner: Owner}} props */
+function IndicatorFields({ row, owner }) {
+  const { t, i18n, store, register } = usePlan(),
+    [opened, setOpened] = useState([FIRST]),
+    taken_unit = useRef('');
+  const indicator = owner.indicators.find(({ id }) => id === row.indicator),
+    { approved, readings = [], kind = 'level', bound = 'at-least' } = indicator ?? {},
+    given = 'sign' in owner && row.indicator === FIRST ? textIn(i18n, owner.sign) : '';
+  const is_new = !!register.version && !indicator && (!('what' in owner) || !!owner.approved),
+    is_revision = is_new || !!indicator?.in_version,
+    holdIf = (/** @type {boolean} */ waits) => (waits ? /** @type {const} */ ('revision') : undefined),
+    hold = holdIf(is_revision),
+    measure_hold = holdIf(is_revision || readings.length > 0),
+    figure = { row, indicator, hold, onUnit: (/** @type {string} */ unit) => (taken_unit.current = unit) };
+  const used = [...register.fields.filter(({ value }) => value), ...store.drafts().map(({ at }) => at)].flatMap(
+      (at) => (isSameRow(at, row) && TARGET_FIELDS.includes(at.field) && at.key) || [],
+    ),
+    targets = [...new Set([...opened, ...used, ...(approved?.targets ?? []).map(({ id }) => id)])].sort();
+
+  /** @param {(of: NonNullable<typeof approved | typeof indicator>) => string} describe */
+  const ifRevised = (describe) =>
+    !!indicator &&
+    !!approved &&
+    describe(approved) !== describe(indicator) &&
+    t('strategy_approved', { value: describe(approved) || t('plan_missing') });
+  /** Tabbing into a unit selects the percent sign that it took from a figure, and what is typed then says of what. @param {string} text */
+  function keepPercent(text) {
+    const replaces_it = taken_unit.current === '%' && store.valueAt({ ...row, field: 'unit' }) === '%';
+    taken_unit.current = '';
+    return replaces_it && /^\p{L}/u.test(text) && !PERCENT.test(text) ? `% ${text}` : text;
   }
-  /** @param {(typeof figures)[number]} figure */
-  const choose = (figure) =>
-    figure.is_sensitive
-      ? confirmDialog(desk, {
-          name: 'sensitive-baseline',
-          title: t('strategy_sensitive_title'),
-          text: t('strategy_sensitive_text'),
-          label: t('strategy_sensitive_use'),
-          run: () => void take(figure),
-        })
-      : take(figure);
+  // Without a baseline, nothing tells whether higher or lower is better.
+  const asks_bound =
+      !store.valueAt({ ...row, field: 'baseline' }) &&
+      targets.some((key) => store.valueAt({ ...row, field: 'target', key })),
+    bound_field = (
+      <PlanSelect
+        at={{ ...row, field: 'bound' }}
+        label={t('strategy_bound')}
+        hint={t('strategy_bound_hint')}
+        hold={hold}
+        fallback={bound}
+        options={BOUNDS.map((one) => [one, t(`strategy_bound_${keyOf(one)}`)])}
+      />
+    );
   return (
-    <Select
-      class="input"
-      data-field="baseline-from-room"
-      aria-label={t('strategy_from_room')}
-      commands
-      value=""
-      options={[
-        ['', t('strategy_from_room')],
-        ...figures.map(
-          ({ item, name, value, n }, at) =>
-            /** @type {[string, string]} */ ([
-              String(at),
-              t(`strategy_figure_${name}`, { value: Number(value), n, title: i18n.pick(item.title).text }),
-            ]),
-        ),
-      ]}
-      onChange={(at) => at !== '' && choose(figures[Number(at)])}
-    />
+    <>
+      <PlanField
+        at={{ ...row, field: 'name' }}
+        type="sentence"
+        label={t('strategy_indicator')}
+        hold={holdIf(is_new)}
+        placeholder={given}
+        hint={given && !store.valueAt({ ...row, field: 'name' }) && t('strategy_given_name')}
+      />
+      <div class="plan-grid">
+        <TargetField
+          {...figure}
+          hint={ifRevised((of) => targetText(i18n, { value: of.baseline, words: of.baseline_words }))}
+        />
+        <PlanField
+          at={{ ...row, field: 'baseline_date' }}
+          type="date"
+          label={t('strategy_baseline_date')}
+          placeholder="2026"
+          hold={hold}
+        />
+      </div>
+      {!store.valueAt({ ...row, field: 'baseline' }) &&
+        !store.valueAt({ ...row, field: 'baseline_words' }) &&
+        !store.draftAt({ ...row, field: 'baseline' }) && <BaselineFromRoom {...{ row, hold }} />}
+      {targets.map((key) => (
+        <div
+          key={key}
+          class="plan-grid"
+          data-target-row={key}
+          onInput={() => opened.includes(key) || setOpened([...opened, key])}
+        >
+          <TargetField
+            {...figure}
+            target={key}
+            hint={ifRevised((of) => targetText(i18n, of.targets.find(({ id }) => id === key) ?? {}, of.bound))}
+          />
+          <PlanField
+            at={{ ...row, field: 'target_date', key }}
+            type="date"
+            label={t('strategy_target_date')}
+            hold={hold}
+            hint={ifRevised((of) => whenText(i18n, of.targets.find(({ id }) => id === key)?.date ?? ''))}
+          />
+        </div>
+      ))}
+      {asks_bound && bound_field}
+      <div class="plan-grid">
+        <PlanField
+          at={{ ...row, field: 'unit' }}
+          label={t('field_unit')}
+          hold={measure_hold}
+          hint={ifRevised(({ unit }) => (typeof unit === 'string' ? unit : (unit[''] ?? '')))}
+          rewrite={keepPercent}
+        />
+        <PlanField
+          at={{ ...row, field: 'source' }}
+          type="sentence"
+          label={t('strategy_source')}
+          hold={holdIf(is_new)}
+        />
+      </div>
+      <Disclosure
+        act="indicator-details"
+        label={t('strategy_indicator_details')}
+        value={kind !== 'level' && t(`strategy_kind_${kind}`)}
+      >
+        <div class="plan-grid">
+          <PlanSelect
+            at={{ ...row, field: 'kind' }}
+            label={t('strategy_kind')}
+            hold={measure_hold}
+            fallback={kind}
+            options={KINDS.map((one) => [one, t(`strategy_kind_${one}`)])}
+          />
+          {kind !== 'milestone' && !asks_bound && bound_field}
+        </div>
+        {targets.length < register.limits.targets ? (
+          <ButtonRow
+            list={[{ act: 'add-target', label: t('strategy_add_target'), run: () => setOpened([...opened, newId()]) }]}
+          />
+        ) : (
+          <p class="small soft">{t('strategy_rows_full', { most: register.limits.targets })}</p>
+        )}
+      </Disclosure>
+      <HeldChanges {...{ row, is_revision }} readings={readings.length} />
+      {store.savedAt({ ...row, field: 'readings_cleared' }) === 'on' && (
+        <ChangeButton
+          act="restore-readings"
+          label={t('strategy_readings_restore')}
+          changes={() => [{ ...row, field: 'readings_cleared', value: 'off' }]}
+        />
+      )}
+    </>
   );
 }
 
-/** @param {{owner: {target: string, sign?: T}}} props */
+/** @param {{owner: Owner}} props */
 export function Indicators({ owner }) {
-  const { t, i18n } = useDesk(),
-    { values } = usePlan();
+  const { t } = usePlan();
   return (
     <section class="stack">
       <h3>{t('strategy_indicators')}</h3>
-      <Rows name="indicator" list={`${owner.target}:indicator`} ids={indicatorIds(values, owner)}>
-        {(row) => {
-          const given = row.endsWith(`/${FIRST_INDICATOR}`) ? textIn(i18n, owner.sign) : '';
-          return (
-            <>
-              <PlanField
-                at={`${row}/name`}
-                label={t('strategy_indicator')}
-                placeholder={given}
-                hint={given && !values[`${row}/name`] ? t('strategy_given_name') : ''}
-              />
-              <div class="plan-grid">
-                <PlanField
-                  at={`${row}/baseline`}
-                  unit_at={`${row}/unit`}
-                  type="number"
-                  label={t('strategy_baseline')}
-                />
-                <PlanField
-                  at={`${row}/baseline_date`}
-                  type="date"
-                  label={t('strategy_baseline_date')}
-                  placeholder="2026"
-                />
-                <PlanField at={`${row}/target`} unit_at={`${row}/unit`} type="number" label={t('strategy_target')} />
-                <PlanField at={`${row}/target_date`} type="date" label={t('strategy_target_date')} />
-              </div>
-              {!values[`${row}/baseline`] && <BaselineFromRoom row={row} />}
-              <div class="plan-grid">
-                <PlanField at={`${row}/unit`} label={t('field_unit')} />
-                <PlanField at={`${row}/source`} label={t('strategy_source')} />
-              </div>
-            </>
-          );
-        }}
+      <Rows name="indicator" subject={owner.id} listed={owner.indicators}>
+        {(row) => <IndicatorFields {...{ row, owner }} />}
       </Rows>
     </section>
   );

@@ -1,103 +1,101 @@
-// The Plan mode: the organisers complete what the room decided to a strategy.
+// The Plan mode: the organisers complete what the room decided to a strategy, record its approval and report on it.
 
 import { useEffect, useState } from 'preact/hooks';
 import { useDesk } from '../components/context.js';
-import { useRedraw } from '../components/hooks.js';
-import { Note, Status } from '../components/text.jsx';
-import { PlanContext, planStoreOf, usePlan } from './context.js';
-import { GOVERNANCE } from './gaps.js';
-import { STRATEGY, isProject, partsOf, unattachedTargets } from './outline.js';
-import {
-  GovernanceSection,
-  ObjectiveSection,
-  ProjectSection,
-  UnattachedSection,
-  VisionSection,
-  titleOf,
-} from './sections.jsx';
+import { Note } from '../components/text.jsx';
+import { planStoreOf, usePlan } from './context.js';
+import { Heading } from './heading.jsx';
+import { isProgress } from './period.js';
+import { ProgressForm } from './progress.jsx';
+import { PlanProvider } from './provider.jsx';
+import { STRATEGY, detachedSubjects, partsOf } from './register.js';
+import { GovernanceSection, ObjectiveSection, ProjectSection, UnattachedSection, VisionSection } from './sections.jsx';
 import { SendPanel } from './send_panel.jsx';
+import { Recovered, UnsavedList } from './unsaved.jsx';
+import { VersionsSection } from './versions.jsx';
+import { titleOf } from './wording.js';
 
-/** @typedef {{target: string, title: string, content: Children}} Section */
+/** @typedef {{id: string, title: string, content: Children, number?: string, status?: string}} Section only a project has a status */
 
-const UNATTACHED = 'unattached';
+/** @param {import('./store.js').Draft} draft @returns {string} the section that has it */
+function sectionOf(draft) {
+  if (isProgress(draft)) return 'progress';
+  return ['governance', 'chapter', 'published'].includes(draft.at.field) ? 'governance' : draft.at.subject;
+}
 
-/** @param {string} key of a field @returns {string} the section that has it */
-const sectionOf = (key) => (/^strategy:(?:governance|chapter|published)/u.test(key) ? GOVERNANCE : key.split(':')[0]);
-
-/** @param {I18n} i18n @param {import('./context.js').Plan} plan @returns {Section[]} */
-const sectionsOf = (i18n, { outline, values }) => [
-  { target: STRATEGY, title: i18n.t('strategy_section_vision'), content: <VisionSection /> },
-  ...partsOf(outline).map((part) => ({
-    target: part.target,
+/** @param {ReturnType<typeof usePlan>} plan @param {(id: string) => void} onOpen @returns {Section[]} */
+const sectionsOf = ({ t, i18n, register }, onOpen) => [
+  { id: STRATEGY, title: t('strategy_section_vision'), content: <VisionSection /> },
+  ...partsOf(register).map((part) => ({
+    ...part,
     title: titleOf(i18n, part),
-    content: 'projects' in part ? <ObjectiveSection objective={part} /> : <ProjectSection project={part} />,
+    content:
+      'projects' in part ? <ObjectiveSection objective={part} onOpen={onOpen} /> : <ProjectSection project={part} />,
   })),
-  { target: GOVERNANCE, title: i18n.t('strategy_section_governance'), content: <GovernanceSection /> },
-  ...(unattachedTargets(outline, values).length > 0
-    ? [{ target: UNATTACHED, title: i18n.t('strategy_section_unattached'), content: <UnattachedSection /> }]
+  { id: 'governance', title: t('strategy_section_governance'), content: <GovernanceSection /> },
+  { id: 'versions', title: t('strategy_section_versions'), content: <VersionsSection /> },
+  { id: 'progress', title: t('strategy_section_progress'), content: <ProgressForm /> },
+  ...(detachedSubjects(register).length > 0
+    ? [{ id: 'unattached', title: t('strategy_section_unattached'), content: <UnattachedSection /> }]
     : []),
 ];
 
 export function Plan() {
   const desk = useDesk(),
-    { t, state, ui } = desk,
-    store = planStoreOf(desk),
-    outline = store.outline(),
-    redraw = useRedraw();
-  useEffect(() => store.subscribe(redraw), [store, redraw]);
+    { code, key, state, ui } = desk,
+    store = planStoreOf(desk);
   useEffect(() => void store.flush(), [store, ui.link.phase]);
   useEffect(() => void store.refresh(), [store, state.entry]);
-  if (!outline || outline.objectives.length === 0)
-    return (
-      <main class="plan-waiting">
-        <Status class="blank soft" text={outline ? t('strategy_no_objectives') : store.failure()} />
-      </main>
-    );
   return (
-    <PlanContext.Provider value={{ store, outline, values: store.values() }}>
+    <PlanProvider as="main" store={store} access={{ code, keys: { facilitator: key } }}>
       <Editor />
-    </PlanContext.Provider>
+    </PlanProvider>
   );
 }
 
 function Editor() {
-  const { t, i18n, state } = useDesk(),
+  const { t, state } = useDesk(),
     plan = usePlan(),
-    { store } = plan,
-    sections = sectionsOf(i18n, plan);
-  const [chosen, setChosen] = useState(STRATEGY);
-  const current = sections.find(({ target }) => target === chosen) ?? sections[0],
-    stuck = store.stuck().map(sectionOf),
-    status = stuck.length > 0 ? 'stuck' : !store.is_saving() ? 'saved' : store.failure() ? 'waiting' : 'saving';
+    [chosen, setChosen] = useState(STRATEGY),
+    sections = sectionsOf(plan, setChosen);
+  // A project that has just left the plan waits under its objective.
+  const parent = plan.register.objectives.find(({ projects }) => projects.some(({ id }) => id === chosen)),
+    current =
+      sections.find(({ id }) => id === chosen) ??
+      sections.find(({ id }) => id === (parent?.id ?? plan.store.savedAt({ subject: chosen, field: 'objective' }))) ??
+      sections[0],
+    stuck = plan.store.stuck().map(sectionOf),
+    is_archived = state.workshop?.archived;
   return (
     <main class="plan-mode">
       <nav class="plan-nav" aria-label={t('mode_plan')}>
-        {sections.map(({ target, title }) => (
+        {sections.map(({ id, title, number, status }) => (
           <button
-            key={target}
+            key={id}
             type="button"
             data-act="plan-section"
-            data-target={target}
-            data-project-section={isProject(target) || undefined}
-            aria-current={target === current.target || undefined}
-            onClick={() => setChosen(target)}
+            data-target={id}
+            data-number={number}
+            data-project-section={!!status || undefined}
+            data-dropped={status === 'dropped' || undefined}
+            aria-current={id === current.id || undefined}
+            onClick={() => setChosen(id)}
           >
             {title}
-            {stuck.includes(target) && <b class="wrong"> {t('strategy_not_saved')}</b>}
+            {stuck.includes(id) && <b class="wrong"> {t('strategy_not_saved')}</b>}
           </button>
         ))}
       </nav>
-      <section key={current.target} class="plan-form stack" aria-labelledby="plan-title" data-section={current.target}>
-        <div class="plan-head row">
-          <h2 id="plan-title">{current.title}</h2>
-          <Status data-plan-status={status} text={t(`strategy_${status}`, { reason: store.failure() })} />
-        </div>
-        <Note text={t(state.workshop?.archived ? 'strategy_archived' : 'strategy_permanent')} />
-        <fieldset class="plain stack" disabled={state.workshop?.archived} aria-labelledby="plan-title">
+      <section key={current.id} class="plan-form stack" aria-labelledby="plan-title" data-section={current.id}>
+        <Heading title={current.title} />
+        <Note text={t(is_archived ? 'strategy_archived' : 'strategy_permanent')} />
+        <Recovered />
+        <fieldset class="plain stack" disabled={is_archived && current.id !== 'versions'} aria-labelledby="plan-title">
           {current.content}
         </fieldset>
+        <UnsavedList />
       </section>
-      <SendPanel onOpen={setChosen} />
+      {current.id !== 'progress' && <SendPanel onOpen={setChosen} />}
     </main>
   );
 }

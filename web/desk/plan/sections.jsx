@@ -1,23 +1,34 @@
 // The pages of the Plan mode.
 
-import { dateText } from '../../shared/answers.js';
-import { inDigits } from '../../shared/numbers.js';
+import { nearby } from '../../shared/page_keys.js';
 import { itemsInOrder } from '../../shared/store.js';
-import { Button } from '../components/button.jsx';
+import { Button, ExternalLink } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { Select } from '../components/fields.jsx';
 import { joinFacts } from '../components/format.js';
-import { UserText } from '../components/text.jsx';
-import { newRowId, usePlan } from './context.js';
+import { ErrorText, UserText } from '../components/text.jsx';
+import { usePlan, useTask } from './context.js';
 import { PlanField, PlanSwitch } from './fields.jsx';
 import { Funding } from './funding.jsx';
 import { Indicators } from './indicators.jsx';
-import { STRATEGY, isProject, keysUnder, moved, partsOf, textIn, unattachedTargets } from './outline.js';
+import { DropProject, MoreProjects, ProjectFields } from './projects.jsx';
+import { STRATEGY, detachedSubjects, partsOf, textIn } from './register.js';
+import { keyOf, titleOf } from './wording.js';
 
+/** @import {Objective, Project} from '../../shared/register_types.d.ts' */
+
+const UNQUOTED = [
+  'included',
+  'objective',
+  'status',
+  'kind',
+  'bound',
+  'reached',
+  'readings_cleared',
+  'removed',
+  'committed',
+];
 const CHAPTERS = ['analysis', 'framework', 'open_issues', 'signatures', 'participants', 'unselected', 'originals'];
-
-/** @param {I18n} i18n @param {{number: string, text: T}} part */
-export const titleOf = (i18n, { number, text }) => `${inDigits(number, i18n.digits)} \u2068${textIn(i18n, text)}\u2069`;
 
 /** @param {{children: Children}} props */
 function Decided({ children }) {
@@ -29,12 +40,12 @@ function Decided({ children }) {
   );
 }
 
-/** @param {{target: string, concerns?: string[]}} props */
-function Risks({ target, concerns = [] }) {
+/** @param {{subject: string, concerns?: string[]}} props */
+function Risks({ subject, concerns = [] }) {
   const { t, i18n, state } = useDesk(),
-    { store, values } = usePlan(),
-    at = `${target}:risks`,
-    text = values[at] ?? '',
+    { store } = usePlan(),
+    at = /** @type {const} */ ({ subject, field: 'risks' }),
+    text = store.draftAt(at)?.typed ?? store.valueAt(at) ?? '',
     known = new Map(Object.entries(state.workshop?.translations ?? {}));
   return (
     <>
@@ -48,7 +59,7 @@ function Risks({ target, concerns = [] }) {
               act="use-concern"
               label={t('strategy_use_concern')}
               tone="quiet"
-              run={() => store.set({ [at]: `${text}\n- ${concern}`.trim() })}
+              run={() => store.set({ ...at, value: `${text}\n- ${concern}`.trim() })}
             />
           </p>
         ))}
@@ -57,73 +68,115 @@ function Risks({ target, concerns = [] }) {
 }
 
 export function VisionSection() {
-  const { t, state } = useDesk(),
-    { outline } = usePlan(),
+  const { t, i18n, state } = useDesk(),
+    { strategy } = usePlan().register,
     slides = itemsInOrder(state).filter(({ kind, note }) => kind === 'slide' && note);
   return (
     <>
-      {outline.vision ? (
+      {strategy.voted_vision ? (
         <Decided>
-          <UserText text={outline.vision} />
+          <bdi>{textIn(i18n, strategy.voted_vision)}</bdi>
         </Decided>
       ) : (
-        <PlanField at="strategy:vision" type="sentence" label={t('strategy_vision')} hint={t('strategy_vision_hint')} />
+        <PlanField
+          at={{ subject: STRATEGY, field: 'vision' }}
+          type="sentence"
+          rows={2}
+          label={t('strategy_vision')}
+          hint={t('strategy_vision_hint')}
+        />
       )}
       <div class="plan-grid">
-        <PlanField at="strategy:start" type="date" label={t('strategy_start')} placeholder="2027" />
-        <PlanField at="strategy:end" type="date" label={t('strategy_end')} />
+        <PlanField
+          at={{ subject: STRATEGY, field: 'start' }}
+          type="period"
+          label={t('strategy_start')}
+          placeholder="2027"
+        />
+        <PlanField at={{ subject: STRATEGY, field: 'end' }} type="period" label={t('strategy_end')} />
       </div>
-      <PlanField at="strategy:background" type="text" label={t('strategy_background')} />
+      <PlanField at={{ subject: STRATEGY, field: 'background' }} type="text" label={t('strategy_background')} />
       {slides.length > 0 && (
         <fieldset class="plain field">
           <legend>{t('strategy_slides')}</legend>
           {slides.map(({ id, title }) => (
-            <PlanSwitch key={id} at={`strategy:slide/${id}`} label={<UserText text={title} />} />
+            <PlanSwitch
+              key={id}
+              at={{ subject: STRATEGY, field: 'slide', key: id }}
+              label={<UserText text={title} />}
+            />
           ))}
         </fieldset>
       )}
-      <PlanField at="strategy:description" type="text" label={t('strategy_vision_description')} />
-      <Indicators owner={{ target: STRATEGY }} />
-      <Risks target={STRATEGY} />
+      <PlanField
+        at={{ subject: STRATEGY, field: 'description' }}
+        type="text"
+        label={t('strategy_vision_description')}
+      />
+      <Indicators owner={strategy} />
+      <Risks subject={STRATEGY} />
     </>
   );
 }
 
-/** @param {{objective: import('./outline.js').Objective}} props */
-export function ObjectiveSection({ objective }) {
+/** @param {{objective: Objective, onOpen: (id: string) => void}} props */
+export function ObjectiveSection({ objective, onOpen }) {
   const { t } = useDesk(),
-    { target, people, ballots, concerns } = objective;
-  return (
-    <>
-      <Decided>{people > 0 ? t('strategy_supported', { people, ballots }) : t('strategy_is_objective')}</Decided>
-      <PlanField at={`${target}:description`} type="text" label={t('strategy_description')} />
-      <Indicators owner={objective} />
-      <Risks {...{ target, concerns }} />
-    </>
-  );
-}
-
-/** @param {{project: import('./outline.js').Project}} props */
-export function ProjectSection({ project }) {
-  const { t, i18n } = useDesk(),
-    { target, lead, by } = project;
+    { id: subject, people, ballots, concerns, dropped_by_room } = objective;
   return (
     <>
       <Decided>
-        {joinFacts(
-          lead && `${t('plan_lead')}: \u2068${textIn(i18n, lead)}\u2069`,
-          by && `${t('plan_by')}: ${dateText(i18n, by)}`,
-          t('strategy_correct_there'),
-        )}
+        {t(dropped_by_room ? 'strategy_dropped_by_room' : people > 0 ? 'strategy_supported' : 'strategy_is_objective', {
+          people,
+          ballots,
+        })}
       </Decided>
-      <PlanField at={`${target}:description`} type="text" label={t('strategy_description')} />
-      <div class="plan-grid">
-        <PlanField at={`${target}:start`} type="month" label={t('strategy_start_month')} />
-      </div>
+      <PlanField at={{ subject, field: 'description' }} type="text" label={t('strategy_description')} />
+      <MoreProjects {...{ objective, onOpen }} />
+      <Indicators owner={objective} />
+      <Risks {...{ subject, concerns }} />
+    </>
+  );
+}
+
+/** @param {{project: Project}} props */
+export function ProjectSection({ project }) {
+  const { t } = useDesk(),
+    { id: subject, origin, taken_up, dropped_by_room, status } = project;
+  return (
+    <>
+      <p class="plan-decided" data-part="decided">
+        {joinFacts(
+          t(`strategy_origin_${keyOf(origin)}`),
+          taken_up && origin !== 'organisers' && t('strategy_taken_up'),
+          status === 'dropped' && t(dropped_by_room ? 'strategy_dropped_by_room' : 'track_status_dropped'),
+        )}
+      </p>
+      <ProjectFields project={project} />
+      <PlanField at={{ subject, field: 'description' }} type="text" label={t('strategy_description')} />
       <Funding project={project} />
       <Indicators owner={project} />
-      <Risks target={target} />
+      <Risks subject={subject} />
+      <DropProject project={project} />
     </>
+  );
+}
+
+/** The page exists only once the plan has been on the projector. */
+function PublicPage() {
+  const { t, state, perform } = useDesk();
+  return (
+    <div class="row">
+      {state.stage.plan ? (
+        state.join?.plan && <ExternalLink act="open-plan" label={t('track_open')} href={nearby(state.join.plan.url)} />
+      ) : (
+        <Button
+          act="publish-plan"
+          label={t('strategy_show_plan')}
+          run={() => perform({ do: 'show', view: 'plan', page: 0 })}
+        />
+      )}
+    </div>
   );
 }
 
@@ -132,7 +185,7 @@ export function GovernanceSection() {
   return (
     <>
       <PlanField
-        at="strategy:governance"
+        at={{ subject: STRATEGY, field: 'governance' }}
         type="text"
         label={t('strategy_governance')}
         hint={t('strategy_governance_hint')}
@@ -142,29 +195,43 @@ export function GovernanceSection() {
         {CHAPTERS.map((name) => (
           <PlanSwitch
             key={name}
-            at={`strategy:chapter/${name}`}
+            at={{ subject: STRATEGY, field: 'chapter', key: name }}
             label={t(`strategy_chapter_${name}`)}
             is_default={name !== 'originals'}
           />
         ))}
       </fieldset>
-      <PlanSwitch at="strategy:published" label={t('strategy_publish')} hint={t('strategy_publish_hint')} />
+      <PlanSwitch
+        at={{ subject: STRATEGY, field: 'published' }}
+        label={t('strategy_publish')}
+        hint={t('strategy_publish_hint')}
+      />
+      <PublicPage />
     </>
   );
 }
 
 export function UnattachedSection() {
-  const { t, i18n } = useDesk(),
-    { store, outline, values } = usePlan();
+  const { t, i18n, store, register } = usePlan(),
+    { problem, run } = useTask();
+  /** An added project whose objective has gone moves as a whole. @param {string} from @param {string} to */
+  function commandToMove(from, to) {
+    const at = /** @type {const} */ ({ subject: from, field: 'objective' });
+    return store.savedAt(at) && register.objectives.some(({ id }) => id === to)
+      ? { changes: [{ ...at, value: to }] }
+      : { move: { from, to } };
+  }
   return (
     <>
       <p class="soft">{t('strategy_unattached_about')}</p>
-      {unattachedTargets(outline, values).map((from) => (
+      <ErrorText>{problem}</ErrorText>
+      {detachedSubjects(register).map((from) => (
         <div key={from} class="card plan-row stack" data-unattached={from}>
           <p class="plan-quote" dir="auto">
-            {keysUnder(values, `${from}:`)
-              .filter((key) => !key.endsWith('/status'))
-              .map((key) => values[key])
+            {register.fields
+              .filter(({ subject, field, value }) => subject === from && value && !UNQUOTED.includes(field))
+              .filter((one) => store.savedAt({ ...one, field: 'removed', key: undefined }) !== 'on')
+              .map(({ value }) => value)
               .join('\n')}
           </p>
           <Select
@@ -175,11 +242,9 @@ export function UnattachedSection() {
             value=""
             options={[
               ['', t('strategy_move')],
-              ...partsOf(outline)
-                .filter(({ target }) => isProject(target) === isProject(from))
-                .map((part) => /** @type {[string, string]} */ ([part.target, titleOf(i18n, part)])),
+              ...partsOf(register).map((part) => /** @type {[string, string]} */ ([part.id, titleOf(i18n, part)])),
             ]}
-            onChange={(to) => to !== '' && store.set(moved(values, from, to, newRowId))}
+            onChange={(to) => to !== '' && run(() => store.perform(commandToMove(from, to)))}
           />
         </div>
       ))}

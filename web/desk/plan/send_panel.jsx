@@ -1,8 +1,6 @@
 // Beside the plan: what is missing, the preview and the download.
 
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { useDocumentLanguage } from '../../records/use_document_language.js';
-import { createDownloads } from '../../records/downloads.js';
 import { showInFrame } from '../../records/print_report.js';
 import { offeredLanguages, wordingNote } from '../../records/wording_note.js';
 import { languageName } from '../../shared/language_choice.js';
@@ -10,16 +8,17 @@ import { inDigits } from '../../shared/numbers.js';
 import { Button } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { Dialog, showDialog } from '../components/dialog.jsx';
-import { DocumentLanguage, defaultLanguage } from '../components/document_language.jsx';
+import { DocumentLanguage } from '../components/document_language.jsx';
 import { SelectField } from '../components/fields.jsx';
 import { Note } from '../components/text.jsx';
-import { openProjectsPage } from '../projects/track_buttons.js';
 import { lacks, planRows, printedRows } from '../translations/printed.js';
 import { openTranslations } from '../translations/table.jsx';
 import { usePlan } from './context.js';
+import { consoleDownloads } from './downloads.js';
 import { FundingSummary } from './funding.jsx';
 import { gapsOf } from './gaps.js';
-import { LANGUAGE_FIELD, printedTexts } from './outline.js';
+import { isProgress } from './period.js';
+import { STRATEGY, printedTexts, writingLanguage } from './register.js';
 
 /** @param {{html: string}} props */
 function PreviewDialog({ html }) {
@@ -47,8 +46,7 @@ function PreviewDialog({ html }) {
 /** @param {{onOpen: (target: string) => void}} props */
 function Gaps({ onOpen }) {
   const { t, i18n } = useDesk(),
-    { outline, values } = usePlan(),
-    gaps = gapsOf(outline, values);
+    gaps = gapsOf(usePlan().register);
   return (
     <>
       <Note text={t(gaps.length > 0 ? 'strategy_gaps_about' : 'strategy_no_gaps')} />
@@ -56,8 +54,8 @@ function Gaps({ onOpen }) {
         {gaps.map(({ name, sections }) => (
           <li key={name} data-gap={name}>
             {t(`strategy_gap_${name}`)}{' '}
-            {sections.map(({ target, number }) => (
-              <button key={target} type="button" data-act="open-gap" onClick={() => onOpen(target)}>
+            {sections.map(({ id, number }) => (
+              <button key={id} type="button" data-act="open-gap" onClick={() => onOpen(id)}>
                 {number ? inDigits(number, i18n.digits) : t('strategy_open')}
               </button>
             ))}
@@ -72,20 +70,18 @@ function Gaps({ onOpen }) {
 export function SendPanel({ onOpen }) {
   const desk = useDesk(),
     { t, i18n, state } = desk,
-    { store, outline, values } = usePlan(),
+    { store, register, lang, setLang } = usePlan(),
     languages = state.workshop?.languages ?? [];
-  const [chosen, setChosen] = useDocumentLanguage(desk.code),
-    [is_busy, setBusy] = useState(false);
-  const lang = defaultLanguage(languages, chosen, i18n.lang),
-    rows = [...printedRows(state), ...planRows(state, printedTexts(values), values[LANGUAGE_FIELD])],
+  const [is_busy, setBusy] = useState(false);
+  const rows = [...printedRows(state), ...planRows(state, printedTexts(register), writingLanguage(register))],
     untranslated = rows.filter((row) => row.path !== 'speaker_note' && !row.is_copy && lacks(row, lang)).length;
 
-  /** @param {(downloads: ReturnType<typeof createDownloads>) => Promise<string>} task says what went wrong */
+  /** @param {(downloads: ReturnType<typeof consoleDownloads>) => Promise<string>} task says what went wrong */
   async function whenSaved(task) {
     setBusy(true);
     await store.flush();
-    const is_unsaved = store.is_saving() || store.stuck().length > 0,
-      problem = is_unsaved ? t('strategy_save_first') : await task(createDownloads(desk));
+    const is_unsaved = !store.drafts().every(isProgress),
+      problem = is_unsaved ? t('strategy_save_first') : await task(consoleDownloads(desk));
     setBusy(false);
     if (problem) desk.notices.refuse(problem);
   }
@@ -106,16 +102,16 @@ export function SendPanel({ onOpen }) {
         languages={offeredLanguages(languages)}
         hint={t('strategy_more_languages')}
         value={lang}
-        onChange={setChosen}
+        onChange={setLang}
       />
       <Note text={wordingNote(i18n, languages, lang)} />
       {languages.length > 1 && (
         <SelectField
           name="plan-language"
           label={t('strategy_language')}
-          value={values[LANGUAGE_FIELD] ?? ''}
+          value={store.valueAt({ subject: STRATEGY, field: 'language' }) ?? ''}
           options={['', ...languages].map((one) => [one, one ? languageName(one) : t('strategy_language_unset')])}
-          onChange={(one) => store.set({ [LANGUAGE_FIELD]: one })}
+          onChange={(one) => store.set({ subject: STRATEGY, field: 'language', value: one })}
         />
       )}
       {languages.length > 1 && (
@@ -135,14 +131,9 @@ export function SendPanel({ onOpen }) {
         off={is_busy}
         run={() => whenSaved(({ save }) => save('plan', state, undefined, { lang }))}
       />
-      <Button
-        act="plan-progress"
-        label={t('track_plan')}
-        icon="clock"
-        tone="quiet"
-        run={() => store.flush().then(openProjectsPage)}
-      />
-      <FundingSummary of={outline} />
+      {!register.version && <Button act="open-approval" label={t('strategy_approve')} run={() => onOpen('versions')} />}
+      <Button act="plan-progress" label={t('track_plan')} icon="clock" tone="quiet" run={() => onOpen('progress')} />
+      <FundingSummary of={register.totals} />
       <Gaps onOpen={onOpen} />
     </section>
   );

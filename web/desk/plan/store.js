@@ -1,105 +1,185 @@
 // Saves the plan's fields. What is typed stays in the browser until the server has it, so that neither a reload, a lost
-// connection nor somebody else's edit loses it.
+// connection, a second tab nor somebody else's edit loses it.
 
-import { valuesOf } from './outline.js';
+import { randomId } from '../../shared/random_id.js';
+import { createOlderDrafts, isRefusal } from './older_drafts.js';
+import { isSamePlace } from './register.js';
+import { lostChanges, savedValues, valueOf } from './saved_fields.js';
 
-/** @typedef {import('./outline.js').Outline} Outline */
+/** @import {Change, Command, Register} from '../../shared/register_types.d.ts' */
+/** @import {Place} from './register.js' */
 /**
- * @typedef {object} Draft
- * @property {string} typed
- * @property {number} base the last entry that the user had seen
- * @property {string} [value] absent while it cannot be saved
- * @property {string} [problem]
- * @property {string} [sent] a value that the server may have without our knowing
+ * @typedef {object} Edit
+ * @property {Change} change
+ * @property {string | null} seen the saved value that the user chose to replace
+ * @property {string | null} [sent] a value that the server may have without our knowing
  */
-/** @typedef {{load: () => Promise<Outline>, save: (base: number, set: Record<string, string>) => Promise<{entry: number}>}} Server */
+/**
+ * Why a draft waits for the user. A `revision` needs a reason, or an answer about the readings. The figures of a `period` and
+ * the `correction` of earlier ones are saved together. A `lost` value was on the server before a backup was restored.
+ * @typedef {'revision' | 'period' | 'correction' | 'lost'} Hold
+ */
+/**
+ * @typedef {object} Input what one control holds. It can change several fields, as "under 35%" does
+ * @property {Place} at
+ * @property {string} typed
+ * @property {string} [label]
+ * @property {[before: string, after: string]} [summary]
+ * @property {string} [problem] why it cannot be saved
+ * @property {Hold} [hold]
+ */
+/** @typedef {Input & {id: string, edits: Edit[]}} Draft */
+/**
+ * @typedef {object} Server
+ * @property {(query?: string) => Promise<Register>} load
+ * @property {(base: number, set: Command) => Promise<unknown>} save
+ * @property {(base: number, set: Record<string, string>) => Promise<unknown>} saveOlder
+ */
+/** @typedef {Pick<import('../../shared/storage.js').Storage, 'get' | 'set'>} DraftStorage */
 /** @typedef {ReturnType<typeof createPlanStore>} PlanStore */
 
 /** Every save is an entry of the log. */
 const PAUSE_MS = 3000;
 const RETRY_MS = 5000;
 const COMMAND_LENGTH_MAX = 10_000;
+const KEY = 'changes';
 
-/** @param {Server} server @param {Pick<import('../../shared/storage.js').Storage, 'get' | 'set'>} storage */
+/** @param {Draft[]} drafts */
+export const changesOf = (drafts) => drafts.flatMap(({ edits }) => edits.map(({ change }) => change));
+
+/** As many as fit in one command. @param {Draft[]} drafts */
+function firstBatch(drafts) {
+  let length = 0;
+  return drafts.filter(
+    (one, at) => (length += JSON.stringify(changesOf([one])).length) <= COMMAND_LENGTH_MAX || at === 0,
+  );
+}
+
+/** @param {Server} server @param {DraftStorage} storage */
 export function createPlanStore(server, storage) {
-  /** @type {Record<string, Draft>} */
-  const drafts = storage.get('drafts') ?? {};
   /** @type {Set<() => void>} */
   const listeners = new Set();
-  let outline = /** @type {Outline | null} */ (null),
+  const older = createOlderDrafts(server.saveOlder, storage);
+  /** @returns {Draft[]} */
+  const stored = () => storage.get(KEY) ?? [];
+  let drafts = stored(),
+    register = /** @type {Register | null} */ (null),
+    savedAt = savedValues([]),
     failure = '',
     working = Promise.resolve(),
     /** @type {ReturnType<typeof setTimeout> | undefined} */ timer;
   const changed = () => listeners.forEach((listener) => listener());
 
-  /** Another tab may have drafts of other fields. @param {string} key @param {Draft} [draft] */
-  function keep(key, draft) {
-    const stored = storage.get('drafts') ?? {};
-    for (const all of [drafts, stored])
-      if (draft) all[key] = draft;
-      else delete all[key];
-    storage.set('drafts', stored);
+  /** Leaves the drafts of other tabs alone, also those of the same field. @param {Draft | undefined} old @param {Draft} [next] */
+  function replace(old, next) {
+    const edited = (/** @type {Draft[]} */ all) => [...(next ? [next] : []), ...all.filter(({ id }) => id !== old?.id)];
+    drafts = edited(drafts);
+    storage.set(KEY, edited(stored()));
   }
 
-  /** @param {string} key @returns {string | undefined} what somebody else has saved there meanwhile */
-  function conflictAt(key) {
-    const [field, draft] = [outline?.fields[key], drafts[key]];
-    return field && draft && field.entry > draft.base && field.value !== draft.value ? field.value : undefined;
+  /** If two tabs have left one each, the older shows once the newer is settled. @param {Place} at */
+  const draftAt = (at) => drafts.find((one) => isSamePlace(one.at, at));
+  const current = () => drafts.filter((one) => one === draftAt(one.at)).reverse();
+  const isSaved = (/** @type {Edit} */ { change }) => savedAt(change) === change.value;
+
+  /** @param {Draft} draft @returns {Change[]} what somebody else has saved in its fields meanwhile */
+  const conflictsOf = ({ edits, problem }) =>
+    edits
+      .filter((edit) => register && !problem && !isSaved(edit) && savedAt(edit.change) !== edit.seen)
+      .map(({ change }) => ({ ...change, value: savedAt(change) }));
+  const isBlocked = (/** @type {Draft} */ draft) => !!draft.problem || conflictsOf(draft).length > 0;
+  const unsaved = () => current().filter((one) => !one.hold && !isBlocked(one));
+
+  /** @param {Input} input @param {Change[]} changes none if it has a problem */
+  function enter(input, changes) {
+    const old = draftAt(input.at),
+      earlier = current().flatMap(({ edits }) => edits);
+    /** @param {Change} change @returns {Edit} */
+    const editFor = (change) => ({
+      seen: savedAt(change),
+      ...earlier.find((one) => isSamePlace(one.change, change)),
+      change: { ...change, value: valueOf(change) },
+    });
+    const edits = input.problem
+      ? (old?.edits ?? [editFor({ ...input.at, value: null })])
+      : changes.map(editFor).filter(({ change, seen, sent }) => change.value !== seen || sent !== undefined);
+    for (const other of current()) {
+      const rest = other.edits.filter(({ change }) => !changes.some((one) => isSamePlace(one, change)));
+      if (other !== old && rest.length < other.edits.length) replace(other, { ...other, edits: rest });
+    }
+    replace(old, edits.length > 0 ? { ...input, id: randomId(), edits } : undefined);
   }
 
   async function load() {
-    const loaded = await server.load();
-    if (outline && loaded.entry < outline.entry) return;
-    outline = loaded;
-    for (const [key, draft] of Object.entries(drafts)) {
-      const { value = '', entry = 0 } = loaded.fields[key] ?? {};
-      if (value === draft.value) keep(key);
-      else if (value === draft.sent && entry > draft.base) keep(key, { ...draft, base: entry });
+    const loaded = await server.load(),
+      lost = register ? lostChanges(register, loaded) : [];
+    register = loaded;
+    savedAt = savedValues(loaded.fields);
+    const hasArrived = (/** @type {Edit} */ { change, sent }) => savedAt(change) === sent;
+    for (const draft of drafts)
+      if (!draft.problem && draft.edits.every(isSaved)) replace(draft);
+      else if (draft.edits.some(hasArrived))
+        replace(draft, {
+          ...draft,
+          edits: draft.edits.map((one) => (hasArrived(one) ? { change: one.change, seen: savedAt(one.change) } : one)),
+        });
+    for (const { value, ...at } of lost)
+      if (!draftAt(at)) enter({ at, typed: value ?? '', hold: 'lost' }, [{ ...at, value }]);
+  }
+
+  /** @param {Draft[]} batch @param {Command} [more] */
+  async function send(batch, { changes = [], ...more } = {}) {
+    for (const one of batch)
+      replace(one, { ...one, edits: one.edits.map((edit) => ({ ...edit, sent: edit.change.value })) });
+    await server.save(register?.entry ?? 0, { ...more, changes: [...changesOf(batch), ...changes] });
+    await load();
+    // The server may have tidied a value, which must not be sent again and again.
+    for (const one of batch) replace(one);
+  }
+
+  async function sendUnsaved() {
+    // After a refusal they go one by one, so that only the field at fault is marked.
+    for (let most = Infinity; unsaved().length > 0;) {
+      const batch = firstBatch(unsaved().slice(0, most)),
+        base = register?.entry;
+      try {
+        await send(batch);
+      } catch (error) {
+        if (!isRefusal(error)) throw error;
+        await load();
+        const { reason, message } = /** @type {import('../start/admin_api.js').ApiError} */ (error),
+          refused = batch.length === 1 && drafts.find(({ id }) => id === batch[0].id);
+        if (refused && (reason !== 'overtaken' || register?.entry === base))
+          replace(refused, { ...refused, problem: message });
+        most = 1;
+      }
     }
   }
 
-  const unsaved = () => Object.keys(drafts).filter((key) => !drafts[key].problem && conflictAt(key) === undefined);
-
-  /** Saves fields that have the same base. @param {string[]} keys */
-  async function saveSome(keys) {
-    const { base } = drafts[keys[0]];
-    /** @type {Record<string, string>} */
-    const set = {};
-    // Cleared fields go last, so that a move is never left with its text in neither place.
-    for (const key of keys.sort((a, b) => Number(!drafts[a].value) - Number(!drafts[b].value))) {
-      if (drafts[key].base !== base) continue;
-      const value = drafts[key].value ?? '';
-      if (Object.keys(set).length > 0 && JSON.stringify(set).length + value.length > COMMAND_LENGTH_MAX) break;
-      set[key] = value;
-      keep(key, { ...drafts[key], sent: value });
-    }
-    try {
-      await server.save(base, set);
-    } catch (error) {
-      const { reason, message } = /** @type {import('../start/admin_api.js').ApiError} */ (error);
-      if (reason === 'bad-act' || reason === 'bad-message')
-        for (const key of Object.keys(set)) keep(key, { ...drafts[key], problem: message });
-      else if (reason !== 'overtaken') throw error;
-    }
-    await load();
+  /** One request at a time. @template Result @param {() => Promise<Result>} task */
+  function inTurn(task) {
+    const result = working.then(task);
+    working = result.then(changed, changed);
+    return result;
   }
 
   /** Loads what others have saved, and with `saves`, saves what can be. @param {boolean} saves */
   function sync(saves) {
     if (saves) clearTimeout(timer);
-    working = working.then(async () => {
+    return inTurn(async () => {
       try {
         await load();
-        while (saves && unsaved().length > 0) await saveSome(unsaved());
+        if (saves && older.hasUnsent()) await older.send().then(load);
+        if (saves) await sendUnsaved();
         failure = '';
       } catch (error) {
         failure = /** @type {Error} */ (error).message;
-        if (unsaved().length > 0) saveAfter(RETRY_MS);
+        if (isSaving()) saveAfter(RETRY_MS);
       }
-      changed();
     });
-    return working;
   }
+
+  const isSaving = () => unsaved().length > 0 || older.hasUnsent();
 
   /** @param {number} ms */
   function saveAfter(ms) {
@@ -107,43 +187,69 @@ export function createPlanStore(server, storage) {
     timer = setTimeout(() => sync(true), ms);
   }
 
-  /** @param {string} key @param {string} typed @param {import('./typed_value.js').Reading} reading */
-  function type(key, typed, reading) {
-    const { base = outline?.entry ?? 0, sent } = drafts[key] ?? {};
-    keep(key, { typed, base, sent, ...reading });
-    saveAfter(PAUSE_MS);
-    changed();
-  }
-
   return {
-    outline: () => outline,
+    storage,
+    register: () => register,
+    /** Another state of the plan, such as `date=2028-06-30`. */
+    read: server.load,
     /** Why the last request failed; '' if it did not. */
     failure: () => failure,
-    draftAt: (/** @type {string} */ key) => /** @type {Draft | undefined} */ (drafts[key]),
-    conflictAt,
-    type,
+    drafts: current,
+    draftAt,
+    conflictsOf,
+    isBlocked,
+    isSaving,
+    /** The drafts that wait for the user. */
+    stuck: () => current().filter((one) => one.hold || isBlocked(one)),
+    savedAt: (/** @type {Place} */ at) => savedAt(at),
+    /** With what is not saved yet. @param {Place} at */
+    valueAt(at) {
+      const change = changesOf(drafts.filter(({ problem }) => !problem)).find((one) => isSamePlace(one, at));
+      return change ? change.value : savedAt(at);
+    },
     refresh: () => sync(false),
     flush: () => sync(true),
-    is_saving: () => unsaved().length > 0,
-    /** The fields that wait for the user. */
-    stuck: () => Object.keys(drafts).filter((key) => drafts[key].problem || conflictAt(key) !== undefined),
-    /** With what is not saved yet. @returns {import('./outline.js').Values} */
-    values: () =>
-      valuesOf({
-        ...outline?.fields,
-        ...Object.fromEntries(
-          Object.entries(drafts).map(([key, { value, typed }]) => [key, { value: value ?? typed, entry: 0 }]),
-        ),
-      }),
-    /** @param {import('./outline.js').Values} changes */
-    set(changes) {
-      for (const [key, value] of Object.entries(changes)) type(key, value, { value });
-      return sync(true);
+    /** @param {Input} input @param {Change[]} changes */
+    type(input, changes) {
+      enter(input, changes);
+      if (!input.hold) saveAfter(PAUSE_MS);
+      changed();
     },
-    /** @param {string} key @param {boolean} keeps_own */
-    resolve(key, keeps_own) {
-      keep(key, keeps_own ? { ...drafts[key], base: outline?.entry ?? 0 } : undefined);
-      return sync(true);
+    /** Saves without a pause. @param {Change} change @param {Partial<Input>} [input] */
+    set({ value, ...at }, input) {
+      enter({ at, typed: value ?? '', ...input }, [{ ...at, value }]);
+      changed();
+      return input?.hold ? Promise.resolve() : sync(true);
+    },
+    /** Replaces or discards a draft. @param {Draft | undefined} old @param {Draft} [next] */
+    replace(old, next) {
+      replace(old, next && { ...next, id: randomId() });
+      if (isSaving()) saveAfter(0);
+      changed();
+    },
+    /**
+     * Saves drafts that were held. Rejects if the server does.
+     * @param {(draft: Draft) => boolean} isWanted @param {Command} [more] their date and reason, and further changes
+     * @returns {Promise<Draft[] | null>} what was saved; null if one of them needs the user first
+     */
+    confirm: (isWanted, more) =>
+      inTurn(async () => {
+        await load();
+        const wanted = current().filter(isWanted),
+          left = () => current().filter(({ id }) => wanted.some((one) => one.id === id));
+        while (left().length > 0) {
+          if (left().some(isBlocked)) return null;
+          await send(firstBatch(left()), more);
+        }
+        return wanted;
+      }),
+    /** Sends a command about the plan that the user sees. Rejects if the server does. @param {Command} command */
+    perform: (command) => inTurn(() => server.save(register?.entry ?? 0, command).finally(load)),
+    olderDrafts: older.refused,
+    /** @param {string} name */
+    discardOlder(name) {
+      older.discard(name);
+      changed();
     },
     /** @param {() => void} listener */
     subscribe(listener) {

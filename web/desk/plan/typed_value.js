@@ -1,13 +1,19 @@
 // From what is typed into a field of the plan to what is saved, and back. Pure.
 
 import { dateText } from '../../shared/answers.js';
+import { LANGUAGES } from '../../shared/languages.js';
 import { westernDigits } from '../../shared/numbers.js';
 import { readFigure } from '../../shared/typed_figure.js';
+import { numberText, whenText } from './wording.js';
 
-/** @typedef {'line' | 'sentence' | 'text' | 'month' | 'date' | 'number' | 'amount'} FieldType a `date` is a month or a year */
+/** @typedef {keyof typeof DATE_PARTS} DateType */
+/** @typedef {'line' | 'sentence' | 'text' | 'news' | DateType | 'number' | 'amount' | 'whole'} FieldType the last two are money */
 /** @typedef {{value: string} | {problem: string}} Reading */
 
 export const PERCENT = /[%٪]/u;
+/** How many of year, month and day each type of date may have. */
+const DATE_PARTS = { month: [2], period: [1, 2], deadline: [2, 3], date: [1, 2, 3] };
+const FIGURES = { number: /^-?\d{1,12}(?:\.\d{1,4})?$/u, amount: /^\d{1,12}(?:\.\d\d?)?$/u, whole: /^\d{1,12}$/u };
 
 /** @param {string} text */
 const lengthOf = (text) => [...text].length;
@@ -26,38 +32,60 @@ const YEAR = /^(?:19[7-9]|2[01]\d)\d$/u;
 const monthsOf = (year = '') =>
   Array.from({ length: YEAR.test(year) ? 12 : 0 }, (_, at) => `${year}-${String(at + 1).padStart(2, '0')}`);
 
-/** @param {I18n} i18n @param {string} typed @param {boolean} may_be_year @returns {Reading} */
-function readDate(i18n, typed, may_be_year) {
-  const parts = plain(typed).split(/[\s./-]+/u),
-    [year, month, ...rest] = parts[0].length === 4 ? parts : parts.reverse(),
-    is_year = YEAR.test(year) && rest.length === 0;
-  if (is_year && month === undefined && may_be_year) return { value: year };
-  if (is_year && /^(?:0?[1-9]|1[0-2])$/u.test(month)) return { value: `${year}-${month.padStart(2, '0')}` };
-  const named = monthsOf(/\d{4}/u.exec(plain(typed))?.[0]).find((one) => plain(dateText(i18n, one)) === plain(typed));
-  return named ? { value: named } : { problem: i18n.t(may_be_year ? 'strategy_wrong_date' : 'strategy_wrong_month') };
+/** @param {I18n} i18n @param {string} text @returns {string[]} year, month and day, as far as it has them */
+function dateParts(i18n, text) {
+  const lettersOf = (/** @type {string} */ words) => plain(words).replace(/\bde\b|\P{L}/gu, ''),
+    numbers = text.match(/\d+/gu) ?? [],
+    year = numbers.find(({ length }) => length === 4),
+    named = monthsOf(year).find((one) => lettersOf(dateText(i18n, one)) === lettersOf(text)),
+    parts = text.split(/[\s./-]+/u);
+  if (named) return [...named.split('-'), ...numbers.filter((one) => one !== year)];
+  return parts[0].length === 4 ? parts : parts.reverse();
 }
 
-/** @param {I18n} i18n @param {string} typed @param {boolean} is_money @param {string[]} units @returns {Reading} */
-function figureReading(i18n, typed, is_money, units) {
-  const { readings, is_other_unit } = readFigure(typed, { lang: i18n.lang, units, is_money }),
+/** @param {I18n} i18n @param {DateType} type @param {string} typed @returns {Reading} */
+function readDate(i18n, type, typed) {
+  const parts = dateParts(i18n, plain(typed)),
+    value = parts.map((part) => part.padStart(2, '0')).join('-'),
+    exists = YEAR.test(parts[0]) && new Date(value).toJSON()?.startsWith(value);
+  if (exists && DATE_PARTS[type].includes(parts.length)) return { value };
+  return { problem: i18n.t(DATE_PARTS[type].includes(1) ? 'strategy_wrong_date' : 'strategy_wrong_month') };
+}
+
+/** A saved number as it can be typed again. A fourth decimal tells "1.234" from a thousand. @param {I18n} i18n @param {string} value */
+export const typedNumber = ({ lang }, value) =>
+  value.replace(/^-?[1-9]\d*\.\d{3}$/u, '$&0').replace('.', LANGUAGES[lang]?.thousands === '.' ? ',' : '.');
+
+/** @param {I18n} i18n @param {keyof typeof FIGURES} type @param {string} typed @param {string[]} units @returns {Reading} */
+function figureReading(i18n, type, typed, units) {
+  const is_money = type !== 'number',
+    { readings, is_other_unit } = readFigure(typed, { lang: i18n.lang, units, is_money, has_four_decimals: !is_money }),
     [value = '', other] = readings,
     [unit] = units;
-  if (other !== undefined) return { problem: i18n.t('amount_which', { a: value, b: other }) };
-  if (/^-?\d{1,12}(?:\.\d\d?)?$/u.test(value) && !(is_money && value.startsWith('-'))) return { value };
-  if (!is_other_unit) return { problem: i18n.t('strategy_wrong_number') };
+  if (other !== undefined && !FIGURES[type].test(other)) return { problem: i18n.t('amount_if', { a: value }) };
+  if (other !== undefined) return { problem: i18n.t('amount_which', { a: value, b: typedNumber(i18n, other) }) };
+  if (FIGURES[type].test(value)) return { value };
+  if (!is_other_unit) return { problem: i18n.t(`strategy_wrong_${type}`) };
   if (is_money) return { problem: i18n.t(unit ? 'amount_currency' : 'strategy_no_currency', { money: unit }) };
   return { problem: i18n.t(unit ? 'strategy_other_unit' : 'strategy_no_unit', { unit }) };
 }
 
+/** @param {FieldType} type @returns {type is DateType} */
+const isDate = (type) => type in DATE_PARTS;
+
+/** @param {FieldType} type */
+export const isWorded = (type) => !isDate(type) && !(type in FIGURES);
+
 /**
- * @param {I18n} i18n @param {FieldType} type @param {string} typed @param {import('./outline.js').Outline} outline
- * @param {string} [unit] of a number @returns {Reading}
+ * @param {I18n} i18n @param {FieldType} type @param {string} typed
+ * @param {Pick<import('../../shared/register_types.d.ts').Register, 'limits' | 'money'>} register
+ * @param {string[]} [units] the unit of a number, and then its translations @returns {Reading}
  */
-export function readTyped(i18n, type, typed, { limits, money, translations }, unit = '') {
+export function readTyped(i18n, type, typed, { limits, money }, units = []) {
   if (typed.trim() === '') return { value: '' };
-  if (type === 'month' || type === 'date') return readDate(i18n, typed, type === 'date');
-  if (type === 'amount') return figureReading(i18n, typed, true, [money]);
-  if (type === 'number') return figureReading(i18n, typed, false, [unit, ...Object.values(translations[unit] ?? {})]);
+  if (isDate(type)) return readDate(i18n, type, typed);
+  if (type === 'amount' || type === 'whole') return figureReading(i18n, type, typed, [money]);
+  if (type === 'number') return figureReading(i18n, type, typed, units);
   const lines = typed.split('\n').map((line) => line.replace(/\p{Cc}/gu, ' ').trim()),
     value = lines.join(type === 'text' ? '\n' : ' ').trim();
   if (lengthOf(value) > limits[type])
@@ -66,9 +94,14 @@ export function readTyped(i18n, type, typed, { limits, money, translations }, un
   return has_long_line ? { problem: i18n.t('strategy_long_paragraph', { most: limits.paragraph }) } : { value };
 }
 
-/** What a field says that it has understood; '' for texts. @param {I18n} i18n @param {FieldType} type @param {string} value */
-export function understood(i18n, type, value) {
-  if (value === '') return '';
-  if (type === 'number' || type === 'amount') return i18n.number(Number(value));
-  return (type === 'month' || type === 'date') && value.length > 4 ? dateText(i18n, value) : '';
+/** For a form that is submitted. Throws the problem. @param {Reading} reading */
+export function validValue(reading) {
+  if ('problem' in reading) throw new Error(reading.problem);
+  return reading.value;
+}
+
+/** A saved value for a reader. @param {I18n} i18n @param {FieldType} type @param {string} value */
+export function valueText(i18n, type, value) {
+  if (value === '' || isWorded(type)) return value;
+  return isDate(type) ? whenText(i18n, value) : numberText(i18n, value);
 }

@@ -3,7 +3,7 @@
 import { showsAsAdopted } from '../../shared/project_progress.js';
 import { isTracked, trackableItem } from './progress.js';
 
-export const openProjectsPage = () => location.assign(`?view=projects${location.hash}`);
+const openProjectsPage = () => location.assign(`?view=projects${location.hash}`);
 
 /** @param {Desk} desk @returns {ButtonProps[]} none until group work has ended */
 export function trackButtons({ i18n, state, perform }) {

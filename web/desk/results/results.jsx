@@ -1,7 +1,6 @@
 // The Results mode: the files to take away, and each vote's result.
 
 import { DownloadList } from '../../records/download_list.jsx';
-import { createDownloads } from '../../records/downloads.js';
 import { nearby } from '../../shared/page_keys.js';
 import { isByTables } from '../../shared/projects.js';
 import { asksForReasons } from '../../shared/reasons.js';
@@ -10,6 +9,7 @@ import { itemsInOrder, tallyOf } from '../../shared/store.js';
 import { ExternalLink } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { Note } from '../components/text.jsx';
+import { consoleDownloads } from '../plan/downloads.js';
 import { ProjectorPreview } from '../prepare/preview.jsx';
 import { AgendaList } from '../present/agenda_list.jsx';
 import { turnoutOf, turnoutWords } from '../state/turnout.js';
@@ -69,7 +69,7 @@ function Downloads() {
       <h2 id="downloads" class="side-title">
         {t('take_home')}
       </h2>
-      <DownloadList i18n={desk.i18n} state={state} downloads={createDownloads(desk)}>
+      <DownloadList i18n={desk.i18n} state={state} downloads={consoleDownloads(desk)}>
         <ExternalLink act="all-results" label={t('verify_results')} href={nearby(state.pages?.records)} />
         <HeadCount />
       </DownloadList>

@@ -13,6 +13,7 @@ import { watchFileDrops } from '../deck/deck_dialogs.jsx';
 import { createMerging } from '../merge/merge_dialog.jsx';
 import { isEqual } from '../editor/merge_edit.js';
 import { createImageStore } from '../images/image_store.js';
+import { sendPlanDrafts } from '../plan/context.js';
 import { createEditor } from '../prepare/editor.js';
 import { loadStockTexts, stockMessage } from '../editor/stock_texts.js';
 import { createQuestionList } from '../questions/question_list.js';
@@ -129,6 +130,7 @@ export function openConsole({ root, code, key, i18n, storage, theme }) {
 
   function welcome() {
     acts.resend();
+    sendPlanDrafts(desk);
     followConsoleLanguage(desk, false);
     if (hasNewKeys()) desk.dialogs.addresses(); // the other pages need their new links
     socket.send({ type: PING, t: performance.now() });

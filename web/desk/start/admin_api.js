@@ -106,6 +106,9 @@ export function createAdminApi(i18n, admin_key) {
   const read = async (path, body) => unveiled(admin_key, await (await call(admin_key, path, body)).json());
   /** @param {string} path under /api @param {object} body */
   const post = (path, body) => read(path, JSON.stringify(body));
+  /** @param {string} path under /api/workshops @param {string} [body] @returns {Promise<any>} */
+  const callPlan = async (path, body) =>
+    (await call(admin_key, `/workshops${path}`, body, AbortSignal.timeout(PLAN_WITHIN_MS))).json();
   /** @param {Access} workshop @param {string} path @param {string} [body] */
   const asFacilitator = ({ code, keys }, path, body) => request(keys.facilitator, `/${code}/${path}`, body);
 
@@ -163,23 +166,14 @@ export function createAdminApi(i18n, admin_key) {
     projects: {
       /** @param {string} [code] of one workshop @returns {Promise<import('../tracking/project_rows.js').ProjectList[]>} */
       list: async (code) => (await read(code ? `/workshops/${code}/projects` : '/projects')).workshops,
-      /** @param {string} code @param {object} command the members of a `project` command */
-      update: (code, command) => post(`/workshops/${code}/projects`, command),
     },
-    strategy: {
-      /** @param {string} code @returns {Promise<import('../plan/outline.js').Outline>} */
-      read: async (code) =>
-        (await call(admin_key, `/workshops/${code}/strategy`, undefined, AbortSignal.timeout(PLAN_WITHIN_MS))).json(),
-      /** @param {string} code @param {{base: number, set: Record<string, string>}} command @returns {Promise<{entry: number}>} */
-      update: async (code, command) =>
-        (
-          await call(
-            admin_key,
-            `/workshops/${code}/strategy`,
-            JSON.stringify(command),
-            AbortSignal.timeout(PLAN_WITHIN_MS),
-          )
-        ).json(),
+    register: {
+      /** @param {string} code @returns {Promise<import('../../shared/register_types.d.ts').Register>} */
+      read: (code, query = '') => callPlan(`/${code}/register${query.replace(/^(?=\w)/u, '?')}`),
+      /** @param {string} code @param {{base: number, set: import('../../shared/register_types.d.ts').Command}} command */
+      update: (code, command) => callPlan(`/${code}/register`, JSON.stringify(command)),
+      /** @param {string} code @param {{base: number, set: Record<string, string>}} command as release 0.6 wrote it */
+      updateOlder: (code, command) => callPlan(`/${code}/strategy`, JSON.stringify(command)),
     },
     watchLinks: {
       /** @param {string} code @returns {Promise<import('../access/watch_dialog.jsx').WatchLinks>} */

@@ -11,7 +11,7 @@ import { FileButton } from '../components/file_button.jsx';
 import { joinFacts } from '../components/format.js';
 import { TableHead } from '../components/table.jsx';
 import { ErrorText, UserText } from '../components/text.jsx';
-import { LANGUAGE_FIELD, printedTexts, valuesOf } from '../plan/outline.js';
+import { printedTexts, writingLanguage } from '../plan/register.js';
 import { isLocked } from '../prepare/undo.js';
 import { fetchQuestions } from '../questions/question_list.js';
 import { callApi, createAdminApi } from '../start/admin_api.js';
@@ -31,12 +31,16 @@ export function openTranslations(desk, start = {}) {
 /** @param {Desk} desk @returns {Promise<import('./printed.js').Written>} */
 async function fetchWritten({ i18n, code, key }) {
   const { tallies } = await (await callApi(i18n, key, `/workshops/${code}/comparison.json`)).json();
-  const { fields } = await createAdminApi(i18n, key).strategy.read(code);
+  const { read } = createAdminApi(i18n, key).register,
+    register = await read(code);
+  // A later version prints the reasons for its changes to the one before.
+  for (const { number } of register.versions.slice(1))
+    register.revisions.push(...(await read(code, `version=${number}`)).revisions);
   return {
     tallies,
     questions: await fetchQuestions(i18n, { code, key }),
-    plan: printedTexts(valuesOf(fields)),
-    plan_language: fields[LANGUAGE_FIELD]?.value,
+    plan: printedTexts(register),
+    plan_language: writingLanguage(register),
   };
 }
 

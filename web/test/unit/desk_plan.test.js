@@ -1,7 +1,23 @@
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 
-import { moved, printedTexts, textIn } from '../../desk/plan/outline.js';
+import { SCHEMA_FILE, TYPES_FILE, registerTypes } from '../../build/register_types.mjs';
+import { printedTexts, textIn } from '../../desk/plan/register.js';
+import { readTarget } from '../../desk/plan/typed_target.js';
+import { readTyped, typedNumber } from '../../desk/plan/typed_value.js';
+
+const REGISTER = { money: 'EUR', limits: { sentence: 400, paragraph: 1300 } };
+const reader = (lang = 'en') => ({ lang, digits: 'latn', t: (key) => key });
+const target = (typed, context) => readTarget(reader(), typed, REGISTER, { units: [], ...context });
+
+test('the generated types of the register are up to date', () => {
+  assert.equal(
+    readFileSync(TYPES_FILE, 'utf8'),
+    registerTypes(readFileSync(SCHEMA_FILE, 'utf8')),
+    'Run: node web/build/register_types.mjs',
+  );
+});
 
 test('an answer is shown as it was written, unless it is translated into the language of the page', () => {
   const answer = { '': '200 tests', fr: '200 essais' };
@@ -11,18 +27,68 @@ test('an answer is shown as it was written, unless it is translated into the lan
   );
 });
 
-test('moving content to another objective overwrites nothing', () => {
-  const values = { 'a:risks': 'One', 'a:indicator/1/target': '5', 'a:start': '2027-01' },
-    there = { 'b:risks': 'Two', 'b:indicator/1/target': '9', 'b:start': '2028-01' };
-  assert.deepEqual(
-    moved({ ...values, ...there }, 'a', 'b', () => 'new'),
-    { 'a:risks': '', 'b:risks': 'Two\nOne', 'a:indicator/1/target': '', 'b:indicator/new/target': '5' },
-  );
+test('each printed paragraph is translated once, without its list mark, and figures are not', () => {
+  const values = { risks: '- One\n\n• Two', note: 'One', start: '2027-01', target: '5', target_words: 'Certified' },
+    fields = Object.entries(values).map(([field, value]) => ({ subject: 'a', field, value })),
+    history = { revisions: [{ causes: [{ reason: 'Late' }] }], versions: [{ body: 'Board' }], reports: [] };
+  assert.deepEqual(printedTexts({ fields, detached: [], ...history }), ['One', 'Two', 'Certified', 'Late', 'Board']);
 });
 
-test('each paragraph is translated once, without its list mark, and figures are not', () => {
-  assert.deepEqual(printedTexts({ 'a:risks': '- One\n\n• Two', 'b:risks': 'One', 'a:start': '2027-01' }), [
-    'One',
-    'Two',
-  ]);
+test('a target gives its number, bound, unit and remark', () => {
+  for (const [typed, meaning] of Object.entries({
+    0.715: { value: '0.715' },
+    0.0125: { value: '0.0125' },
+    '—': { value: '' },
+    '1,200': { value: '1200' },
+    '< 35': { value: '35', bound: 'less-than' },
+    '<=35%': { value: '35', bound: 'at-most', unit: '%' },
+    'At least 30': { value: '30', bound: 'at-least' },
+    'no more than 11': { value: '11', bound: 'at-most' },
+    '30 or fewer': { value: '30', bound: 'at-most' },
+    '٣٠ مصنعًا على الأقل': { value: '30', bound: 'at-least', unit: 'مصنعًا' },
+    '30 firms': { value: '30', unit: 'firms' },
+    '2 million new jobs': { value: '2000000', unit: 'new jobs' },
+    'USD 500': { value: '500', unit: 'USD' },
+    '40% of members': { value: '40', unit: '% of members' },
+    '300 (50% women)': { value: '300', words: '50% women' },
+  }))
+    assert.deepEqual(target(typed), { words: '', ...meaning }, typed);
+});
+
+test('a target that is not one number is kept as words, but a mistyped number is refused', () => {
+  for (const words of ['Certified', 'Under review', '+20%', '10-15', '3 out of 5', 'ISO 9001 certified', 'نعم'])
+    assert.deepEqual(target(words), { value: '', words });
+  for (const typed of [
+    '3O',
+    '3OO',
+    'l20',
+    '1,2,3',
+    '12..5',
+    '12,0000',
+    '0.12345',
+    'at least 3O',
+    '1,2,3 firms',
+    'USD 5OO',
+    '<',
+  ])
+    assert.ok(target(typed).problem, typed);
+  assert.equal(target('30 firms', { units: ['% of firms'] }).problem, 'strategy_other_unit');
+});
+
+test('a percentage does not turn an absolute baseline into one, in either order', () => {
+  assert.deepEqual(target('30%', { has_figures: true }), { value: '', words: '30%' });
+  assert.equal(target('120', { units: ['%'], is_baseline: true }).problem, 'strategy_percent_baseline');
+  assert.equal(target('120%', { units: ['%'], is_baseline: true }).value, '120');
+});
+
+test('a saved number reads as itself in each language of the console', () => {
+  for (const i18n of ['ar', 'en', 'fr', 'es'].map(reader))
+    for (const value of ['1.234', '-12.3456', '0.715', '1234'])
+      assert.deepEqual(readTyped(i18n, 'number', typedNumber(i18n, value), REGISTER), { value }, i18n.lang);
+});
+
+test('a deadline is a month or a day that exists', () => {
+  const read = (typed) => readTyped(reader(), 'deadline', typed, REGISTER).value;
+  assert.deepEqual(['6/2028', '30.6.2028', '3 June 2028'].map(read), ['2028-06', '2028-06-30', '2028-06-03']);
+  assert.deepEqual(['2028', '31/6/2028', '13/2028', 'soon'].filter(read), []);
 });

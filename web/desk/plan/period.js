@@ -1,0 +1,76 @@
+// The drafts of the Progress form, and the questions that it asks about them. Pure.
+
+import { isSamePlace } from './register.js';
+
+/** @import {Change, Indicator, Project, Register} from '../../shared/register_types.d.ts' */
+/** @import {Draft} from './store.js' */
+
+/** @param {Draft} draft */
+export const isProgress = ({ hold }) => hold === 'period' || hold === 'correction';
+
+/** Whether it is a new figure for the form's date, and not the removal of one. @param {Draft} draft */
+export const followsDate = ({ hold, typed }) => hold === 'period' && typed.trim() !== '';
+
+/** The same draft for another day. Whatever is saved for that day becomes a conflict. @param {Draft} draft @param {string} key @returns {Draft} */
+export const redated = (draft, key) => ({
+  ...draft,
+  at: { ...draft.at, key },
+  edits: draft.edits.map((edit) =>
+    edit.change.key === draft.at.key ? { change: { ...edit.change, key }, seen: null } : edit,
+  ),
+});
+
+/** What takes back a draft that was saved. @param {Draft} draft @returns {Draft} */
+export const reversed = (draft) => ({
+  ...draft,
+  typed: draft.edits[0]?.seen ?? '',
+  summary: undefined,
+  hold: 'correction',
+  edits: draft.edits.map(({ change, seen }) => ({ change: { ...change, value: seen }, seen: change.value })),
+});
+
+/** @param {Draft[]} saved oldest first, perhaps several of one field @param {string} day @returns {Draft[]} what moves them there */
+export const movesOf = (saved, day) =>
+  saved.flatMap((draft) => {
+    const same = saved.filter(({ at }) => isSamePlace(at, draft.at)),
+      has_own_date = draft.edits.some(({ change }) => change.key !== draft.at.key);
+    if (draft !== same[same.length - 1] || has_own_date) return [];
+    const edits = draft.edits.map(({ change }) => ({ change, seen: same[0].edits[0].seen }));
+    return [redated(draft, day), reversed({ ...draft, edits })];
+  });
+
+/** @param {Indicator} indicator @param {string} date */
+export const readingBefore = ({ readings }, date) =>
+  readings.filter((one) => one.date < date && (one.value ?? one.reached) !== undefined).pop();
+
+/** Why a typed reading may be a typing error. @param {Indicator} indicator @param {string} date @param {Change['value']} value */
+export function doubtAbout(indicator, date, value) {
+  if (!value) return undefined;
+  if (indicator.kind === 'total' && Number(value) < Number(readingBefore(indicator, date)?.value)) return 'fallen';
+  const is_ceiling = ['at-most', 'less-than'].includes(indicator.bound),
+    baseline = Number(indicator.baseline ?? (is_ceiling ? NaN : 0)),
+    planned = Number(indicator.targets[indicator.targets.length - 1]?.value) - baseline;
+  return planned !== 0 && (Number(value) - baseline) / planned >= 2 ? 'far' : undefined;
+}
+
+/** @param {Project} project @param {string} date */
+export const statusOn = ({ updates, status }, date) =>
+  updates.some(({ day }) => day > date)
+    ? (updates.filter(({ day }) => day <= date).pop()?.status ?? 'not-started')
+    : status;
+
+/** Oldest first, with those that the timeline omits because they have only spending. @param {Project} project @param {Register} register */
+export function updatesOf({ id, updates }, { fields }) {
+  const days = fields.flatMap(({ subject, field, key = '', value }) =>
+      subject === id && field === 'spent' && value && /^\d/u.test(key) ? key : [],
+    ),
+    unlisted = days.filter((day) => !updates.some(({ key }) => key === day)).map((day) => ({ key: day, day }));
+  return [...updates, ...unlisted].sort((a, b) => a.day.localeCompare(b.day));
+}
+
+/** Whether it drops a project, or brings one back. @param {Draft} draft @param {Project[]} projects */
+export function changesProjectList({ at, typed, hold }, projects) {
+  const project = at.field === 'status' && projects.find(({ id }) => id === at.subject);
+  if (!project || hold !== 'period') return !!project && hold === 'correction' && typed === 'dropped';
+  return (typed === 'dropped') !== (statusOn(project, at.key ?? '') === 'dropped');
+}

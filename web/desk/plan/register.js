@@ -1,0 +1,83 @@
+// Look-ups in the response of the route `register`. Pure.
+
+/** @import {Change, Indicator, Objective, Project, Register, Strategy, Text} from '../../shared/register_types.d.ts' */
+/** @typedef {Omit<Change, 'value'>} Place a field of the register */
+/** @typedef {Pick<Change, 'subject' | 'indicator' | 'funding'>} Row */
+/** @typedef {Strategy | Objective | Project} Owner */
+
+export const STRATEGY = 'strategy';
+/** A project's indicator with this id is named by the working group's answer. It is also the id of a first target. */
+export const FIRST = '0';
+/** The fields in which '' blanks the room's answer, and null restores it. */
+export const ANSWERS = ['what', 'lead', 'with', 'step', 'sign', 'by', 'cost'];
+
+const PRINTED = [
+  ...[
+    'vision',
+    'background',
+    'governance',
+    'narrative',
+    'description',
+    'risks',
+    'what',
+    'lead',
+    'with',
+    'step',
+    'sign',
+  ],
+  ...['name', 'unit', 'source', 'baseline_words', 'target_words', 'note'],
+];
+
+/** @param {Row} a @param {Row} b */
+export const isSameRow = (a, b) => a.subject === b.subject && a.indicator === b.indicator && a.funding === b.funding;
+
+/** @param {Place} a @param {Place} b */
+export const isSamePlace = (a, b) => a.field === b.field && a.key === b.key && isSameRow(a, b);
+
+/** A translation if there is one, or else the words as they were written. @param {I18n} i18n @param {Text} [text] */
+export const textIn = (i18n, text) => (text?.[''] ? (text[i18n.lang] ?? text['']) : i18n.pick(text).text);
+
+/** @param {Register} register @returns {Project[]} */
+export const plannedProjects = ({ objectives }) =>
+  objectives.flatMap(({ projects }) => projects.filter(({ planned }) => planned));
+
+/** @param {Register} register @returns {(Objective | Project)[]} each objective, followed by its planned projects */
+export const partsOf = ({ objectives }) =>
+  objectives.flatMap((objective) => [objective, ...objective.projects.filter(({ planned }) => planned)]);
+
+/** The field `objective` of each project that the organisers added, and that is not in the plan now. @param {Register} register */
+export function absentProjects({ fields, objectives }) {
+  const listed = objectives.flatMap(({ projects }) => projects.map(({ id }) => id));
+  return fields.filter(({ subject, field, value }) => field === 'objective' && value && !listed.includes(subject));
+}
+
+/** With the added projects whose objective has gone. @param {Register} register */
+export function detachedSubjects(register) {
+  const orphans = absentProjects(register).filter(({ value }) => !register.objectives.some(({ id }) => id === value));
+  return [...new Set([...register.detached, ...orphans.map(({ subject }) => subject)])];
+}
+
+/** Those that have a name. @param {Register} register @returns {{owner: Owner, indicator: Indicator}[]} */
+export const indicatorsOf = (register) =>
+  [register.strategy, ...partsOf(register)].flatMap((owner) =>
+    owner.indicators.filter(({ name }) => Object.values(name).some(Boolean)).map((indicator) => ({ owner, indicator })),
+  );
+
+/** The language in which the organisers write. @param {Register} register */
+export const writingLanguage = ({ fields }) => fields.find(({ field }) => field === 'language')?.value ?? '';
+
+/** Documents translate a text paragraph by paragraph, without list marks. @param {Register} register @returns {string[]} */
+export function printedTexts({ fields, detached, revisions, versions, reports }) {
+  const removed = fields.filter(({ field, value }) => field === 'removed' && value === 'on');
+  // An approved version may still print what has left the plan.
+  const isPrinted = (/** @type {Row} */ row) =>
+    versions.length > 0 || !(detached.includes(row.subject) || removed.some((one) => isSameRow(one, row)));
+  const texts = [
+    ...fields.filter((one) => PRINTED.includes(one.field) && isPrinted(one)).map(({ value }) => value),
+    ...revisions.flatMap(({ causes }) => causes.map(({ reason }) => reason)),
+    ...versions.map(({ body }) => body),
+    ...[...versions, ...reports].map(({ withdrawn }) => withdrawn?.reason),
+  ];
+  const paragraphs = texts.flatMap((text) => text?.split('\n') ?? []);
+  return [...new Set(paragraphs.map((line) => line.replace(/^ *(?:[-*•] +)?/u, '')).filter(Boolean))];
+}

@@ -1,0 +1,78 @@
+// Previews and issues the report for the period of the Progress form.
+
+import { useState } from 'preact/hooks';
+import { offeredLanguages, wordingNote } from '../../records/wording_note.js';
+import { dateText } from '../../shared/answers.js';
+import { Buttons } from '../components/button.jsx';
+import { confirmDialog } from '../components/dialog.jsx';
+import { DocumentLanguage } from '../components/document_language.jsx';
+import { ErrorText, Note } from '../components/text.jsx';
+import { usePlan, useTask } from './context.js';
+import { Differences } from './differences.jsx';
+import { DayField, FIRST_DAY } from './forms.jsx';
+import { IssuedList } from './issued.jsx';
+
+/** @param {{date: string, period?: import('../../shared/register_types.d.ts').Period, save: () => Promise<void>}} props `save` saves the form */
+export function Reporting({ date, period, save }) {
+  const { t, i18n, store, register, lang, setLang, download } = usePlan(),
+    { busy, problem, run } = useTask(),
+    [typed_from, setFrom] = useState(/** @type {string | null} */ (null)),
+    number = register.reports.length + 1,
+    languages = offeredLanguages(register.languages);
+
+  /** @param {boolean} is_required @returns {Promise<string>} the first day of the period */
+  async function prepare(is_required) {
+    await save();
+    const from = typed_from ?? (period ?? (await store.read(`date=${date}`)).period)?.from ?? '';
+    if ((is_required || from) && (from < FIRST_DAY || from > date)) throw new Error(t('strategy_wrong_from'));
+    return from;
+  }
+  async function preview() {
+    const from = await prepare(false);
+    await download(`progress.docx?date=${date}${from && `&from=${from}`}`, `progress-${date}`);
+  }
+  async function issue() {
+    const from = await prepare(true),
+      twin = register.reports.find(({ to, withdrawn }) => to === date && !withdrawn);
+    if (store.drafts().some(({ hold }) => hold === 'revision')) throw new Error(t('strategy_save_first'));
+    const sentences = [
+      t('strategy_issue_about', { from: dateText(i18n, from), to: dateText(i18n, date) }),
+      twin && t('strategy_issue_twice', { number: twin.number }),
+      !register.version && t('strategy_issue_unapproved'),
+    ];
+    confirmDialog(
+      { i18n },
+      {
+        name: 'issue-report',
+        title: t('strategy_issue', { number }),
+        text: sentences.filter(Boolean).join(' '),
+        run: () => run(() => store.perform({ issue: { number, from, to: date } }).then(() => setFrom(null))),
+      },
+    );
+  }
+  return (
+    <>
+      <h3>{t('strategy_report')}</h3>
+      <div class="row plan-inline">
+        <DayField
+          name="report-from"
+          label={t('strategy_period_from')}
+          max={date}
+          value={typed_from ?? period?.from ?? ''}
+          onChange={setFrom}
+        />
+        {languages.length > 1 && <DocumentLanguage languages={languages} value={lang} onChange={setLang} />}
+        <Buttons
+          list={[
+            { act: 'download-progress', label: t('strategy_preview'), icon: 'save', busy, run: () => run(preview) },
+            { act: 'issue-report', label: t('strategy_issue', { number }), tone: 'act', busy, run: () => run(issue) },
+          ]}
+        />
+      </div>
+      <Note text={wordingNote(i18n, register.languages, lang)} />
+      <ErrorText>{problem}</ErrorText>
+      <Differences title={t('strategy_corrections')} list={period?.corrections ?? []} />
+      <IssuedList title={t('strategy_reports')} list={register.reports} />
+    </>
+  );
+}

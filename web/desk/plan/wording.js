@@ -1,0 +1,55 @@
+// How the console words the register's dates and figures. Pure.
+
+import { costText, dateText } from '../../shared/answers.js';
+import { inDigits, written } from '../../shared/numbers.js';
+import { joinFacts } from '../components/format.js';
+import { statusText } from '../projects/progress.js';
+import { textIn } from './register.js';
+
+/** @import {Bound, Figure, Objective, Project, Reading, Version} from '../../shared/register_types.d.ts' */
+
+/** @param {string} text */
+export const isolated = (text) => text && `\u2068${text}\u2069`;
+
+/** A value of the protocol as part of a message's key. @param {string} name */
+export const keyOf = (name) => name.replace(/-/gu, '_');
+
+/** @param {I18n} i18n @param {string} date a year, month or day, or '' */
+export const whenText = (i18n, date) => (date.length > 4 ? dateText(i18n, date) : inDigits(date, i18n.digits));
+
+/** With all its decimals. @param {I18n} i18n @param {string} value */
+export const numberText = (i18n, value, unit = '') =>
+  /^[%٪]$/u.test(unit)
+    ? `\u2066${i18n.percent(value)}\u2069`
+    : `\u2066${written(value, i18n.lang, i18n.digits)}\u2069 ${isolated(unit)}`.trim();
+
+/** Without its date. @param {I18n} i18n @param {{value?: string, words?: string}} target @param {Bound} [bound] */
+export function targetText(i18n, { value, words = '' }, bound, unit = '') {
+  const number = value ? numberText(i18n, value, unit) : '';
+  return joinFacts(number && bound ? `${i18n.t(`strategy_bound_${keyOf(bound)}`)} ${number}` : number, isolated(words));
+}
+
+/** Without its date. @param {I18n} i18n @param {Pick<Reading, 'value' | 'reached'>} reading */
+export function readingText(i18n, { value, reached }, unit = '') {
+  if (value !== undefined) return numberText(i18n, value, unit);
+  return reached === undefined ? '' : i18n.t(reached ? 'strategy_reached' : 'strategy_not_yet');
+}
+
+/** One side of a revision. @param {I18n} i18n @param {Figure} figure @param {string} money */
+export const figureText = (i18n, { amount, number, unit = '', words, date, bound, kind, status, reached }, money) =>
+  joinFacts(
+    amount && costText(i18n, amount, money),
+    kind && i18n.t(`strategy_kind_${kind}`),
+    targetText(i18n, { value: number, words }, bound, unit) || isolated(unit),
+    status && statusText(i18n, status),
+    readingText(i18n, { reached }),
+    date && whenText(i18n, date),
+  );
+
+/** @param {I18n} i18n @param {Objective | Project} part */
+export const titleOf = (i18n, part) =>
+  `${inDigits(part.number, i18n.digits)} ${isolated(textIn(i18n, 'text' in part ? part.text : part.what))}`;
+
+/** @param {I18n} i18n @param {Version} version */
+export const versionText = (i18n, { number, date }) =>
+  i18n.t('strategy_version', { number, date: dateText(i18n, date) });

@@ -1,0 +1,116 @@
+// The plan's drafts against a model of the server.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { isProgress, movesOf, redated } from '../../desk/plan/period.js';
+import { isSamePlace } from '../../desk/plan/register.js';
+import { createPlanStore } from '../../desk/plan/store.js';
+import { openStorage } from '../../shared/storage.js';
+
+const VISION = { subject: 'strategy', field: 'vision' };
+const RISKS = { subject: 'strategy', field: 'risks' };
+const reading = (key) => ({ subject: 'strategy', indicator: 'a', field: 'reading', key });
+const refusal = (reason) => Object.assign(new Error(reason), { reason });
+const type = (store, at, value, hold) => store.type({ at, typed: value, hold }, [{ ...at, value }]);
+
+function browser() {
+  const log = [],
+    storage = openStorage('', null);
+  const server = {
+    async load() {
+      const all = log.flatMap(({ changes = [] }, at) => changes.map((one) => ({ ...one, entry: at + 1 })));
+      return { entry: log.length, fields: all.filter((one) => one === all.findLast((last) => isSamePlace(last, one))) };
+    },
+    async save(_, command) {
+      if (command.changes.some(({ value }) => value === 'Refused')) throw refusal('bad-act');
+      log.push(command);
+    },
+    async saveOlder(base, older) {
+      if (base === 0) throw refusal('overtaken');
+      log.push({ older });
+    },
+  };
+  async function openTab() {
+    const store = createPlanStore(server, storage);
+    await store.flush();
+    return store;
+  }
+  return { log, storage, server, openTab };
+}
+
+test('a draft survives another tab saving its field, and then asks before it replaces that', async () => {
+  const { openTab } = browser(),
+    [first, second] = [await openTab(), await openTab()];
+  first.type({ at: VISION, typed: 'Too long', problem: 'Shorten it' }, []);
+  await first.flush();
+  await second.set({ ...VISION, value: 'Theirs' });
+  const reloaded = await openTab();
+  assert.equal(reloaded.draftAt(VISION).typed, 'Too long');
+  await reloaded.set({ ...VISION, value: 'Mine' });
+  assert.deepEqual(reloaded.conflictsOf(reloaded.draftAt(VISION)), [{ ...VISION, value: 'Theirs' }]);
+});
+
+test('typing on during a save is no conflict, even back to the old value', async () => {
+  const { server, openTab } = browser(),
+    store = await openTab(),
+    { save } = server;
+  server.save = (...command) => {
+    server.save = save;
+    type(store, VISION, '');
+    return save(...command);
+  };
+  await store.set({ ...VISION, value: 'One' });
+  await store.flush();
+  assert.deepEqual([store.savedAt(VISION), store.drafts()], [null, []]);
+});
+
+test('a refused field does not hold back the others', async () => {
+  const store = await browser().openTab();
+  type(store, VISION, 'Refused');
+  await store.set({ ...RISKS, value: 'Drought' });
+  assert.deepEqual([store.draftAt(VISION).problem, store.savedAt(RISKS)], ['bad-act', 'Drought']);
+});
+
+test('what a restored backup lacks is offered as a draft, and the next edit is sent once', async () => {
+  const { log, openTab } = browser(),
+    store = await openTab();
+  for (const value of ['In the backup', 'Later', 'Latest']) await store.set({ ...VISION, value });
+  log.length = 1;
+  await store.set({ ...RISKS, value: 'Drought' });
+  assert.deepEqual([log.length, store.stuck().map(({ typed }) => typed)], [2, ['Latest']]);
+});
+
+test('drafts of release 0.6 are sent, and those that are refused stay readable', async () => {
+  const { log, storage, openTab } = browser();
+  storage.set('drafts', {
+    'strategy:vision': { typed: 'Sent ', value: 'Sent', base: 3 },
+    'strategy:risks': { typed: 'Kept', value: 'Kept', base: 0 },
+  });
+  await openTab();
+  assert.deepEqual((await openTab()).olderDrafts(), [{ name: 'strategy:risks', typed: 'Kept' }]);
+  assert.deepEqual(log, [{ older: { 'strategy:vision': 'Sent' } }]);
+});
+
+test('a figure that follows the date does not replace the one that is saved there', async () => {
+  const store = await browser().openTab();
+  await store.set({ ...reading('2026-06-30'), value: '45' });
+  type(store, reading('2026-07-05'), '20', 'period');
+  store.replace(store.drafts()[0], redated(store.drafts()[0], '2026-06-30'));
+  assert.equal(await store.confirm(isProgress), null);
+  assert.equal(store.savedAt(reading('2026-06-30')), '45');
+});
+
+test('moving a figure that was saved twice restores what its first date had before', async () => {
+  const store = await browser().openTab(),
+    [wrong, right] = ['2026-07-05', '2026-06-30'].map(reading),
+    saved = [];
+  await store.set({ ...wrong, value: '7' });
+  for (const value of ['20', '21']) {
+    type(store, wrong, value, 'period');
+    saved.push(...(await store.confirm(isProgress)));
+  }
+  for (const draft of movesOf(saved, right.key)) store.replace(undefined, draft);
+  await store.confirm(isProgress);
+  assert.deepEqual([wrong, right].map(store.savedAt), ['7', '21']);
+});
