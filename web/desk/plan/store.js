@@ -105,7 +105,8 @@ export function createPlanStore(server, storage) {
       : changes.map(editFor).filter(({ change, seen, sent }) => change.value !== seen || sent !== undefined);
     for (const other of current()) {
       const rest = other.edits.filter(({ change }) => !changes.some((one) => isSamePlace(one, change)));
-      if (other !== old && rest.length < other.edits.length) replace(other, { ...other, edits: rest });
+      if (other !== old && !other.problem && rest.length < other.edits.length)
+        replace(other, rest.length > 0 ? { ...other, edits: rest } : undefined);
     }
     replace(old, edits.length > 0 ? { ...input, id: randomId(), edits } : undefined);
   }

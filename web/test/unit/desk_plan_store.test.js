@@ -65,6 +65,18 @@ test('typing on during a save is no conflict, even back to the old value', async
   assert.deepEqual([store.savedAt(VISION), store.drafts()], [null, []]);
 });
 
+test('a draft ends when another control takes over its field', async () => {
+  const store = await browser().openTab(),
+    [unit, baseline] = ['unit', 'baseline'].map((field) => ({ subject: 'strategy', indicator: 'a', field }));
+  await store.set({ ...unit, value: 'members' });
+  type(store, unit, '', 'revision');
+  store.type({ at: baseline, typed: '5 firms', hold: 'revision' }, [
+    { ...baseline, value: '5' },
+    { ...unit, value: 'firms' },
+  ]);
+  assert.deepEqual([store.draftAt(unit), store.valueAt(unit)], [undefined, 'firms']);
+});
+
 test('a refused field does not hold back the others', async () => {
   const store = await browser().openTab();
   type(store, VISION, 'Refused');
