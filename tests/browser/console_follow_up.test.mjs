@@ -7,12 +7,14 @@ import { StrategyDay } from '../plan/strategy_day.mjs';
 import { until } from '../support/until.mjs';
 import { settle, violations } from './room/axe.mjs';
 import { Desk } from './room/people.mjs';
+import { entersPeriod, savesPeriod } from './room/plan_steps.mjs';
 import { emptyAgenda, savedAgenda, savesDialog } from './room/presenting.mjs';
-import { savesRow } from './room/projects.mjs';
+import { closesProgress } from './room/projects.mjs';
 import { arrivesInConsole, backToStart, openStartPage, pressesOnRow } from './room/start_page.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
-const NEWS = '[data-field="project-news"]';
+const ROW = '[data-progress-project="1.1"]';
+const NEWS = `${ROW} [data-field="project-news"]`;
 
 const pressesOn = (desk, project, act) => desk.click(`[data-project="${project}"] [data-act="${act}"]`);
 
@@ -46,20 +48,20 @@ inEachEngine(
       }
       assert.deepEqual(await marks(), ['Overdue', 'Not started'], 'a late project shows before anyone has reported');
       await second.page.type(NEWS, 'وصل الجهاز');
-      await first.click('[data-act="status-in-progress"]');
-      await first.page.type(NEWS, 'طلبنا ثلاثة عروض');
-      await savesRow(first);
+      await entersPeriod(first, { projects: { 1.1: { status: 'in-progress', news: 'طلبنا ثلاثة عروض' } } });
+      await closesProgress(first);
 
       await second.click('[data-act="progress-save"]');
       await second.sees('the conflict', () => document.querySelector('[data-part="conflict"]')?.checkVisibility());
       await second.sees('the other update', () =>
-        document.querySelector('.project-timeline')?.textContent.includes('عروض'),
+        document.querySelector('[data-part="conflict"]')?.textContent.includes('عروض'),
       );
       assert.equal(await second.page.eval((where) => document.querySelector(where).value, NEWS), 'وصل الجهاز');
-      assert.equal((await timelineOf(t, running)).length, 1);
+      assert.deepEqual(await timelineOf(t, running), [['in-progress', 'طلبنا ثلاثة عروض', undefined]]);
       await settle(second.page);
       assert.deepEqual(await violations(second.page), []);
-      await savesRow(second);
+      await second.click('[data-act="keep-mine"]');
+      await savesPeriod(second);
 
       const seesNews = (text) =>
         first.sees(
@@ -68,19 +70,21 @@ inEachEngine(
           text,
         );
       await seesNews('وصل الجهاز');
-      await pressesOn(first, '1-1', 'project-news');
-      await first.page.type('[data-field="news-fr"]', 'Appareil reçu');
-      await savesRow(first, 'news-save');
-      const older = ['in-progress', 'طلبنا ثلاثة عروض', undefined];
-      assert.deepEqual(await timelineOf(t, running), [older, ['in-progress', 'وصل الجهاز', { fr: 'Appareil reçu' }]]);
+      async function changesNews(change) {
+        await pressesOn(first, '1-1', 'project-progress');
+        await first.click(`${ROW} [data-act="project-news"]`);
+        await change();
+        await savesPeriod(first);
+        await closesProgress(first);
+      }
+      await changesNews(() => first.page.type('[data-field="news-fr"]', 'Appareil reçu'));
+      assert.deepEqual(await timelineOf(t, running), [['in-progress', 'وصل الجهاز', { fr: 'Appareil reçu' }]]);
       await first.setsLanguage('fr');
       await seesNews('Appareil reçu');
       await settle(first.page);
       assert.deepEqual(await violations(first.page), []);
-      await pressesOn(first, '1-1', 'project-news');
-      await first.click('[data-act="news-withdraw"]');
-      await savesRow(first, 'news-withdraw');
-      assert.deepEqual(await timelineOf(t, running), [older]);
+      await changesNews(() => first.click('[data-act="news-withdraw"]'));
+      assert.deepEqual(await timelineOf(t, running), [['in-progress', undefined, undefined]]);
     });
 
     test('a new round of the priorities offers a copy instead, and the start page hands both logs to the comparison', async (t) => {

@@ -5,6 +5,7 @@ import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
+import { changesOf, FIRST_DAY, plannedDay, record } from '../plan/register.mjs';
 import { StrategyDay } from '../plan/strategy_day.mjs';
 import { trackedDay } from '../plan/tracked_day.mjs';
 import { create } from '../support/http.mjs';
@@ -107,10 +108,50 @@ inEachEngine(
 
       const records = await Records.open(context, running),
         asked = records.page.raw.waitForRequest(/report\.html/);
+      await records.setsLanguage('en');
+      await records.seesTextIn('.download-list', 'without status and news');
       await records.click('[data-act="as-adopted"]');
       await records.click('[data-act="with-annex"]');
       await records.click('[data-act="download-report"]');
       assert.match((await asked).url(), /&as=adopted&annex=0/);
+    });
+
+    test('the projector, projects page and results page tell the approved plan from the revised one', async (t) => {
+      const day = await plannedDay(t),
+        { running } = day,
+        context = await place.context(t),
+        stage = await Stage.open(context, running, { lang: 'en' }),
+        added = { included: 'on', objective: 'objective/priorities/exports', what: 'Trade fair', cost: '7000' };
+      await record(running, { approve: { number: 1, body: 'Sample board', date: FIRST_DAY } });
+      await record(running, {
+        changes: [
+          ...changesOf({ subject: 'project/tables/1/1-1' }, { cost: '580000', by: '2026-09' }),
+          ...changesOf({ subject: 'project/tables/1/2-1', key: FIRST_DAY }, { status: 'dropped' }),
+          ...changesOf({ subject: 'fair' }, added),
+        ],
+      });
+      await stage.seesTextIn('.plan-total', 'Current total: 617,000 EUR Approved: 520,000 EUR');
+      await stage.seesTextIn('[data-project="1-1"]', 'Approved: November 2025 · 400,000 EUR');
+      await stage.seesTextIn('.chosen-cards', 'Added by the organisers');
+      await day.desk.act('show', { view: 'plan', face: 'adopted' });
+      await stage.seesTextIn('.plan', 'Action plan as approved on');
+      assert.doesNotMatch(
+        await stage.page.eval(() => document.querySelector('.plan').textContent),
+        /580,000|617,000|Trade fair|Dropped/,
+      );
+
+      const desk = await Desk.open(context, running);
+      await desk.setsLanguage('en');
+      await desk.click('.agenda [data-act="track-plan"]');
+      await desk.seesTextIn('[data-total="spent"]', 'Cost: 617,000 EURApproved: 520,000 EUR');
+      for (const text of [
+        'Approved: November 2025',
+        'Approved: 400,000 EUR',
+        'Changed by the organisers (Deadline · Cost)',
+      ])
+        await desk.seesTextIn('[data-project="1-1"]', text);
+      const records = await Records.open(context, running, { lang: 'en' });
+      await records.seesTextIn('.download-list', 'as first approved');
     });
 
     test('five workshops are compared without the library, and print on one landscape page', async (t) => {

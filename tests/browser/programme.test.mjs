@@ -13,7 +13,8 @@ import { optionsOn } from './room/day.mjs';
 import { addsVote, entersMode } from './room/editor.mjs';
 import { Desk, Phone } from './room/people.mjs';
 import { savesDialog } from './room/presenting.mjs';
-import { backToConsole, savesRow } from './room/projects.mjs';
+import { entersPeriod } from './room/plan_steps.mjs';
+import { backToConsole, closesProgress } from './room/projects.mjs';
 import { arrivesInConsole, backToStart, createFromTemplate, openStartPage } from './room/start_page.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 import { wordFile } from './room/word_file.mjs';
@@ -142,9 +143,12 @@ inEachEngine(
       await desk.click('.agenda [data-act="track-plan"]');
       for (const [at, status] of ['done', 'in-progress', 'dropped'].entries()) {
         await desk.click(`${projects[at]} [data-act="project-progress"]`);
-        await desk.click(`[data-act="status-${status}"]`);
-        if (at === 0) await desk.page.type('[data-field="project-news"]', NEWS);
-        await savesRow(desk);
+        const number = await desk.sees(
+          'its row has the focus',
+          () => document.activeElement.closest('[data-progress-project]')?.dataset.progressProject,
+        );
+        await entersPeriod(desk, { projects: { [number]: { status, news: at === 0 && NEWS } } });
+        await closesProgress(desk);
       }
       await desk.sees('only the unfinished project is overdue', () => {
         const marks = [...document.querySelectorAll('[data-progress]')];

@@ -11,7 +11,8 @@ import { addLink, addWorkspace, api, heldWorkshop, holdClusterDay, using } from 
 import { settle, violationsWherePossible } from './room/axe.mjs';
 import { Desk, Stage } from './room/people.mjs';
 import { savesDialog } from './room/presenting.mjs';
-import { savesRow } from './room/projects.mjs';
+import { savesPeriod } from './room/plan_steps.mjs';
+import { closesProgress } from './room/projects.mjs';
 import { onlyInChromium } from './room/skipped_checks.mjs';
 import { arrivesInConsole, openStartPage, pressesOnRow } from './room/start_page.mjs';
 import { inEachEngine, server } from './room/suite.mjs';
@@ -80,19 +81,25 @@ inEachEngine('a programme office', (place) => {
     assert.deepEqual(await textsOf(manager, '[data-code] h3'), ['Leather day']);
     await assertFitsLargeText(manager);
     await pressesOnRow(manager, first.code, 'open-projects');
-    await manager.click('[data-project="1-1"] [data-act="project-progress"]');
-    await manager.page.type('[data-field="project-news"]', NEWS);
+    const update = '[data-project="1-1"] [data-act="project-progress"]';
+    await manager.click(update);
+    await manager.page.type('[data-progress-project="1.1"] [data-field="project-news"]', NEWS);
     await manager.page.reload(); // the news must survive
-    await manager.page.type('[data-field="project-spent"]', '12.5');
+    await manager.click(update);
+    await manager.page.type('[data-progress-project="1.1"] [data-field="project-spent"]', '12.5');
     await manager.click('[data-act="progress-save"]');
-    await manager.sees('the amount is refused', () => document.querySelector('[data-form] .wrong')?.textContent);
+    await manager.sees(
+      'the amount is refused',
+      () => !!document.querySelector('[data-field="project-spent"][aria-invalid="true"]'),
+    );
     await manager.page.eval(() => {
       const field = document.querySelector('[data-field="project-spent"]');
       field.value = '١٢٬٥٠٠';
       field.dispatchEvent(new Event('input', { bubbles: true }));
     });
     await assertFitsLargeText(manager);
-    await savesRow(manager);
+    await savesPeriod(manager);
+    await closesProgress(manager);
 
     const director = await visit(await addLink(ready, 'viewer', 'all'), 'en');
     await pressesOnRow(director, first.code, 'open-results');

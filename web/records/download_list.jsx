@@ -8,6 +8,7 @@ import { itemsInOrder } from '../shared/store.js';
 import { downloadRows } from './download_rows.js';
 import { audienceOf, documentLanguages, programOf } from './downloads.js';
 import { useDocumentLanguage } from './use_document_language.js';
+import { usePlanHistory } from './use_plan_history.js';
 import { offeredLanguages, wordingNote } from './wording_note.js';
 
 /** @typedef {import('./downloads.js').Format} Format */
@@ -130,12 +131,17 @@ export function DownloadList({ i18n, state, downloads, children }) {
   const { main, more } = downloadRows(state),
     open = itemsInOrder(state).filter(({ status }) => status === 'open'),
     has_annex = chosen_annex ?? hasCheckCodes(state),
-    has_progress = Object.values(state.projects).some((round) =>
-      Object.values(round).some(({ timeline }) => timeline?.length),
-    );
+    history = usePlanHistory(state, downloads.load),
+    is_approved = history === 'approved';
   /** @type {Save} */
   const save = (format, report, onHiddenTexts) =>
-    downloads.save(format, state, report, { as_adopted, has_annex, lang, onHiddenTexts });
+    downloads.save(format, state, report, {
+      as_adopted: as_adopted && !!history,
+      is_approved,
+      has_annex,
+      lang,
+      onHiddenTexts,
+    });
   /** @param {import('./download_rows.js').Row} row */
   const fileRow = (row) => <FileRow key={row.name} {...row} i18n={i18n} save={save} />;
   return (
@@ -162,8 +168,13 @@ export function DownloadList({ i18n, state, downloads, children }) {
       )}
       {note && <p class="small soft">{note}</p>}
       {main.map(fileRow)}
-      {has_progress && (
-        <Option act="as-adopted" label={i18n.t('file_as_adopted')} checked={as_adopted} onChange={setAsAdopted} />
+      {history && (
+        <Option
+          act="as-adopted"
+          label={i18n.t(is_approved ? 'file_as_adopted' : 'file_without_progress')}
+          checked={as_adopted}
+          onChange={setAsAdopted}
+        />
       )}
       <details class="more-files">
         <summary data-act="more-downloads">{i18n.t('for_auditors')}</summary>

@@ -76,15 +76,22 @@ export function createDownloads({ code, key, i18n }) {
     load: request,
     /**
      * @param {Format} format @param {import('../shared/store.js').State} state @param {Report} [report]
-     * @param {{as_adopted?: boolean, has_annex?: boolean, lang?: string, onHiddenTexts?: (count: number) => void}} [choices]
-     *   the plan without later status and news; the report with its audit annex; a listener for the number of hidden texts in the file
+     * @param {{as_adopted?: boolean, is_approved?: boolean, has_annex?: boolean, lang?: string, onHiddenTexts?: (count: number) => void}} [choices]
+     *   the plan's first version if it is approved, or else the plan without progress;
+     *   the report with its audit annex; a listener for the number of hidden texts in the file
      * @returns {Promise<string>} what went wrong, or nothing
      */
     async save(
       format,
       state,
       report,
-      { as_adopted = false, has_annex = true, lang = documentLanguages(state, i18n)[0], onHiddenTexts } = {},
+      {
+        as_adopted = false,
+        is_approved = false,
+        has_annex = true,
+        lang = documentLanguages(state, i18n)[0],
+        onHiddenTexts,
+      } = {},
     ) {
       const { address: addressIn, ending } = FILES[format === 'plan' && !hasStrategy(state) ? 'minutes' : format],
         omits_progress = as_adopted && ['report', 'pdf', 'plan'].includes(format),
@@ -98,7 +105,7 @@ export function createDownloads({ code, key, i18n }) {
       const name = fileNameOf(
         i18n.pick(state.workshop?.title).text,
         i18n.t(fileKeyOf(FILES[format].name ?? format, state)),
-        omits_progress && i18n.t('file_name_adopted'),
+        omits_progress && i18n.t(is_approved ? 'file_name_adopted' : 'file_name_no_progress'),
         itemsInOrder(state).some(({ status }) => status === 'open') && i18n.t('file_name_open'),
         new URLSearchParams(addressIn(lang).split('?')[1]).has('lang') && languageOf(state, lang),
       );

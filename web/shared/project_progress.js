@@ -23,7 +23,24 @@ export function isOverdue({ status, by, void: annulled }, now) {
 export function latestNews({ timeline = [] }, lang) {
   const step = timeline.filter(({ news }) => news).pop();
   if (!step?.news) return null;
-  return { text: step.translations?.[lang] ?? step.news, date: localDay(step.at) };
+  return { text: step.translations?.[lang] ?? step.news, date: dayOfUpdate(step) };
+}
+
+/** The day that an update describes. @param {import('./wire.js').ProjectUpdate} update */
+export const dayOfUpdate = ({ day, at }) => day ?? localDay(at);
+
+/** Whether the organisers, and not a vote, put it in the plan. @param {Pick<PlanProject, 'origin' | 'taken_up'>} project */
+export const isAddedByOrganisers = ({ origin, taken_up }) => origin === 'organisers' || !!taken_up;
+
+/**
+ * The approved values that were revised since. `null` and "" mean that it was approved without one.
+ * @param {Pick<PlanProject, 'approved' | 'cost' | 'by'>} project
+ * @returns {{cost?: import('./wire.js').Cost | null, by?: string}}
+ */
+export function revisedValues({ approved, cost, by = '' }) {
+  if (!approved) return {};
+  const has_same_cost = approved.cost?.above === cost?.above && approved.cost?.upto === cost?.upto;
+  return { ...(!has_same_cost && { cost: approved.cost ?? null }), ...(approved.by !== by && { by: approved.by }) };
 }
 
 /** Whether the projector shows the plan as it was adopted, without its progress. @param {{view?: string, face?: string}} stage */

@@ -1,8 +1,7 @@
 // The projects page.
 
-/** Submits the form that is open in a row, and waits until it has closed. */
-export async function savesRow(desk, act = 'progress-save') {
-  await desk.click(`[data-form] [data-act="${act}"]`);
+export async function closesProgress(desk) {
+  await desk.click('[data-dialog="progress"] [data-act="close-dialog"]');
   await desk.sees('the form has closed', () => !document.querySelector('[data-form]'));
 }
 

@@ -1,41 +1,77 @@
-// The organiser completes the strategy in the Plan mode, and later records a measurement.
+// The organiser completes the strategy in the Plan mode, records its approval, revises it, and later reports on it.
 
+import { projectsOf } from '../../plan/register.mjs';
 import { entersMode } from '../room/editor.mjs';
+import * as plan from '../room/plan_steps.mjs';
+import { backToConsole, closesProgress } from '../room/projects.mjs';
 
 /** @typedef {import('./workshop.mjs').Workshop} Workshop */
 
 const ADDED = { vision: 'جلود تُعرف بجودتها', background: 'تراجعت الصادرات إلى النصف', indicator: 'مصانع لديها شهادة' };
+const LATER = { project: 'دليل المصدّرين', reason: 'طلب الممول ذلك' };
+const NEWS = 'وصلت ثلاثة عروض أسعار';
 
-/** @param {Workshop} workshop @returns {Promise<string[]>} the texts that the Word file must have */
-export async function completeStrategy(workshop) {
-  const { desk, screens } = workshop,
-    { raw } = desk.page,
-    fill = (end, text) => raw.locator(`[data-plan-field$="${end}"] :is(input, textarea)`).first().fill(text);
-  if (JSON.parse(await workshop.get('strategy')).objectives.length === 0) return [];
-  await desk.click('[data-act="mode-plan"]');
-  await fill('strategy:vision', ADDED.vision);
-  await fill('strategy:background', ADDED.background);
+const registerOf = async (workshop, query = '') => JSON.parse(await workshop.get(`register?${query}`));
+
+/** @param {Workshop} workshop */
+async function complete({ desk, screens }) {
+  await plan.opensPlan(desk);
+  await plan.fillsPlan(desk, 'vision', ADDED.vision);
+  await plan.fillsPlan(desk, 'background', ADDED.background);
   await screens.lookAt('console', desk.page, 'the vision in Plan');
-  await desk.click('[data-act="plan-section"] >> nth=1');
+  await plan.opensSection(desk, '1');
   await desk.click('[data-act="add-indicator"]');
-  await fill('/name', ADDED.indicator);
-  await fill('/baseline', '٢');
-  await fill('/target', '30');
-  await raw.keyboard.press('Tab');
-  await raw.waitForSelector('[data-plan-status="saved"]');
+  await plan.fillsPlan(desk, 'name', ADDED.indicator);
+  await plan.fillsPlan(desk, 'baseline', '٢');
+  await plan.fillsPlan(desk, 'target', '40');
+  await plan.planIs(desk, 'saved');
   await screens.lookAt('console', desk.page, 'an objective in Plan');
-  await entersMode(desk, 'present');
-  return Object.values(ADDED);
 }
 
-/** On the projects page: 9 is a quarter of the way from 2 to 30. @param {Workshop} workshop */
-export async function recordMeasurement(workshop) {
-  const { desk, screens, faults } = workshop;
-  await desk.click('[data-act="add-reading"] >> nth=0');
-  await desk.page.raw.fill('[data-field="reading"]', '9');
-  await desk.click('[data-act="reading-save"]');
-  await desk.page.raw.waitForSelector('[data-form="reading"]', { state: 'detached' });
-  await screens.lookAt('projects page', desk.page, 'a measurement');
-  const { progress } = JSON.parse(await workshop.get('strategy'));
-  faults.compare('strategy', 'the progress towards the target', Object.values(progress), ['1/4']);
+/** @param {Workshop} workshop */
+async function approveAndRevise({ desk, screens }) {
+  const { project: title, reason } = LATER;
+  await plan.approves(desk, { body: 'الهيئة العامة' });
+  await plan.opensSection(desk, '1');
+  await plan.revises(desk, 'target', '30', { reason });
+  await plan.addsProject(desk, { objective: '1', title, cost: '7000', reason });
+  await screens.lookAt('console', desk.page, 'an added project in Plan');
+  await plan.opensSection(desk, 'versions');
+  await screens.lookAt('console', desk.page, 'the versions in Plan');
+  await entersMode(desk, 'present');
+}
+
+/** From the projects page. 9 is a quarter of the way from 2 to 30. @param {Workshop} workshop */
+async function report(workshop) {
+  const { desk, screens, faults } = workshop,
+    { number } = projectsOf(await registerOf(workshop)).find(({ planned }) => planned),
+    projects = { [number]: { status: 'in-progress', spent: '١٢٥٠٠', news: NEWS } };
+  await desk.click('.agenda [data-act="track-plan"]');
+  await desk.click('[data-act="open-progress"]');
+  await plan.entersPeriod(desk, { readings: ['9'], projects, narrative: 'بدأ العمل في موعده' });
+  await screens.lookAt('projects page', desk.page, 'form');
+  await plan.issuesReport(desk, {});
+  await closesProgress(desk);
+  await screens.lookAt('projects page', desk.page, 'saved');
+  await backToConsole(desk);
+  const { objectives, totals, revisions } = await registerOf(workshop, 'report=1');
+  faults.compare(
+    'strategy',
+    'the first report',
+    [objectives[0].indicators[0].assessment.percent, totals.spent, ...revisions.map(({ is }) => is).sort()],
+    ['25', '12500', 'project-added', 'target'],
+  );
+}
+
+/** @param {Workshop} workshop */
+export async function followPlan(workshop) {
+  const { model, screens } = workshop;
+  model.added_to_plan = [];
+  if ((await registerOf(workshop)).objectives.length === 0) return;
+  await complete(workshop);
+  await approveAndRevise(workshop);
+  await report(workshop);
+  model.added_to_plan = Object.values({ ...ADDED, ...LATER });
+  model.written.add(NEWS);
+  await screens.look('progress recorded', { projector: 1 });
 }

@@ -8,10 +8,9 @@ import { lanName, top } from '../../support/packages.mjs';
 import { commandOutput, runCommand } from '../../support/program.mjs';
 import { entersMode } from '../room/editor.mjs';
 import { Records } from '../room/people.mjs';
-import { backToConsole, savesRow } from '../room/projects.mjs';
 import { reportSkip } from '../room/skipped_checks.mjs';
 import { bytes } from '../room/taken_home.mjs';
-import { completeStrategy, recordMeasurement } from './completing.mjs';
+import { followPlan } from './completing.mjs';
 import { documentWording } from './local_texts.mjs';
 import { correctRole, enterHeadCount } from './recorded_facts.mjs';
 import { keepsSettings } from './settings.mjs';
@@ -20,26 +19,6 @@ import { translateEverything } from './translating.mjs';
 import { checkVoteLog } from './vote_log.mjs';
 
 /** @typedef {import('./workshop.mjs').Workshop} Workshop */
-
-const NEWS = 'وصلت ثلاثة عروض أسعار';
-
-/** @param {Workshop} workshop */
-async function recordProgress(workshop) {
-  const { desk, screens, model } = workshop;
-  model.added_to_plan = await completeStrategy(workshop);
-  await desk.click('.agenda [data-act="track-plan"]');
-  await desk.click('[data-project] [data-act="project-progress"] >> nth=0');
-  await desk.click('[data-act="status-in-progress"]');
-  await desk.page.raw.fill('[data-field="project-news"]', NEWS);
-  await desk.page.raw.fill('[data-field="project-spent"]', '١٢٥٠٠');
-  await screens.lookAt('projects page', desk.page, 'form');
-  await savesRow(desk);
-  await screens.lookAt('projects page', desk.page, 'saved');
-  if (model.added_to_plan.length > 0) await recordMeasurement(workshop);
-  await backToConsole(desk);
-  model.written.add(NEWS);
-  await screens.look('progress recorded', { projector: 1 });
-}
 
 /** @param {Workshop} workshop */
 async function restoreBackup(workshop) {
@@ -211,7 +190,7 @@ async function checkExports(workshop, page) {
 
 /** @param {Workshop} workshop @param {object} context the organiser's browser */
 export async function followUp(workshop, context) {
-  if (workshop.model.projects.length > 0) await recordProgress(workshop);
+  if (workshop.model.projects.length > 0) await followPlan(workshop);
   if (workshop.seed % 2) await keepsSettings(workshop, 'a workshop file', () => moveByFile(workshop));
   else await keepsSettings(workshop, 'a restore', () => restoreBackup(workshop));
   await workshop.screens.look('restored', { projector: 0.15, console: 0.1, phone: 0.15 });

@@ -71,7 +71,7 @@ export async function checkStrategy(workshop, lang, { word, slides }) {
   for (const { option, projects } of objectives)
     compare(
       `the projects of ${option}`,
-      projects.map(({ what }) => what),
+      projects.filter(({ origin }) => origin !== 'organisers').map(({ what }) => what),
       projectsOf(option),
     );
   compare(

@@ -47,11 +47,11 @@ export function comparisonCsv(i18n, columns, themes) {
   const row = (key, value, theme) => [theme, i18n.t(`compare_${key}`), ...columns.map(value)];
   /** @param {number | null | undefined} share */
   const percent = (share) => (typeof share === 'number' ? Math.round(1000 * share) / 10 : null);
-  /** @param {'above' | 'upto'} bound @returns {(column: import('./themes.js').Column) => Cell} */
+  /** @param {'above' | 'upto'} bound @param {'cost' | 'approved_cost'} [total] @returns {(column: import('./themes.js').Column) => Cell} */
   const cost =
-    (bound) =>
+    (bound, total = 'cost') =>
     ({ workshop: { projects } }) => {
-      const amount = projects.cost?.[bound];
+      const amount = projects[total]?.[bound];
       return amount === undefined ? null : toNumber(amount);
     };
   const rows = [
@@ -73,6 +73,9 @@ export function comparisonCsv(i18n, columns, themes) {
     row('currency', ({ workshop }) => workshop.projects.money),
     row('uncosted', ({ workshop }) => workshop.projects.uncosted),
     row('baseline', (_, at) => columns[baselines[at]]?.workshop.code),
+    ...(columns.some(({ workshop }) => workshop.projects.approved_cost)
+      ? [row('approved_above', cost('above', 'approved_cost')), row('approved_upto', cost('upto', 'approved_cost'))]
+      : []),
     ...themes.flatMap((theme) => {
       const name = themeName(i18n, theme);
       return [

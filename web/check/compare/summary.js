@@ -28,7 +28,7 @@ import { toNumber } from '../../shared/numbers.js';
  * @property {number} count
  * @property {Record<string, number> | null} by_status also has `overdue`; null until the plan is tracked
  * @property {import('../../shared/wire.js').Cost | null} cost
- * @property {import('../../shared/wire.js').Cost} [remaining_cost] without the projects that were dropped
+ * @property {import('../../shared/wire.js').Cost} [approved_cost]
  * @property {number} uncosted
  * @property {string} money
  */
@@ -96,8 +96,8 @@ function projectsOf(plan, today) {
   return {
     count: followed.length,
     by_status: plan.tracked ? by_status : null,
-    cost: plan.cost ?? null,
-    remaining_cost: plan.remaining_cost,
+    cost: plan.current_cost ?? null,
+    approved_cost: plan.approved_cost,
     uncosted: plan.uncosted ?? 0,
     money: plan.money ?? '',
   };

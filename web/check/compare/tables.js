@@ -183,9 +183,12 @@ function progressCell(i18n, { count, by_status }) {
 }
 
 /** Each in its own currency; costs are never added across workshops. @param {I18n} i18n @param {import('./summary.js').Projects} projects @returns {Child[]} */
-function costCell(i18n, { cost, remaining_cost, money, uncosted }) {
-  if (!cost) return [];
-  const is_range = cost.upto !== undefined && toNumber(cost.above) > 0;
+function costCell(i18n, { cost, approved_cost, money, uncosted }) {
+  const approved =
+    approved_cost !== undefined &&
+    note(i18n.t('compare_cost_approved', { cost: costText(i18n, approved_cost, money) }));
+  if (!cost) return [approved];
+  const is_range = cost.upto !== undefined && cost.upto !== cost.above && toNumber(cost.above) > 0;
   return [
     is_range
       ? i18n.t('compare_cost_range', {
@@ -193,8 +196,7 @@ function costCell(i18n, { cost, remaining_cost, money, uncosted }) {
           high: `${i18n.number(cost.upto ?? 0)} ${money}`.trim(),
         })
       : costText(i18n, cost, money),
-    remaining_cost !== undefined &&
-      note(i18n.t('compare_cost_remaining', { cost: costText(i18n, remaining_cost, money) })),
+    approved,
     uncosted > 0 && note(`${i18n.t('compare_uncosted')} · ${i18n.number(uncosted)}`),
   ];
 }

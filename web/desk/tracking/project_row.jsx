@@ -1,53 +1,29 @@
-// One project in the table, and under it the form that updates it.
+// One project in the table.
 
-import { useRef, useState } from 'preact/hooks';
 import { costText, dateText } from '../../shared/answers.js';
-import { latestNews } from '../../shared/project_progress.js';
-import { openStorage } from '../../shared/storage.js';
-import { Button, IconButton } from '../components/button.jsx';
+import { isAddedByOrganisers, latestNews, revisedValues } from '../../shared/project_progress.js';
+import { Button } from '../components/button.jsx';
 import { useI18n } from '../components/context.js';
 import { Chip, UserText } from '../components/text.jsx';
 import { statusText } from '../projects/progress.js';
 import { nameOfWorkspaceId } from '../workspaces/names.js';
-import { ProjectForm, draftFor } from './project_form.jsx';
-import { isOverCost, textOf, titleOf } from './project_rows.js';
+import { textOf, titleOf } from './project_rows.js';
 import { Timeline } from './timeline.jsx';
 
 /** @typedef {import('./project_rows.js').Row} Row */
-/** @typedef {import('./project_form.jsx').Draft} Draft */
 /** @typedef {{workspaces: import('../start/admin_api.js').Workspace[] | null, has_workshop: boolean}} Origin what a row says of where it comes from */
 
-/** Open forms by row, so that a filter or a reload loses nothing that was typed. */
-const drafts = openStorage('sawt.desk.project-draft.');
-
-/** @param {{row: Row, origin: Origin, update?: import('./updates.js').Update, is_saved: boolean, onSaved: () => void}} props */
-export function ProjectRow({ row, origin, update, is_saved, onSaved }) {
+/** @param {{row: Row, origin: Origin, update?: () => void}} props a viewer has no `update` */
+export function ProjectRow({ row, origin, update }) {
   const i18n = useI18n(),
     { t, lang } = i18n,
-    { key, project, workshop, is_overdue, is_followed } = row,
-    body = useRef(/** @type {HTMLTableSectionElement | null} */ (null));
-  const [draft, setShownDraft] = useState(() => /** @type {Draft | undefined} */ (drafts.get(key) ?? undefined));
-  /** @param {Draft | undefined} next */
-  function setDraft(next) {
-    if (next) drafts.set(key, next);
-    else drafts.remove(key);
-    setShownDraft(next);
-  }
-  /** The row may have moved, so the focus brings it back into view. @param {boolean} has_saved */
-  function close(has_saved) {
-    setDraft(undefined);
-    if (has_saved) onSaved();
-    requestAnimationFrame(() =>
-      /** @type {HTMLElement | null | undefined} */ (
-        body.current?.querySelector('[data-act="project-progress"]')
-      )?.focus(),
-    );
-  }
+    { project, workshop, is_overdue, is_followed } = row;
   const news = latestNews(project, lang),
-    may_update = update && project.base !== undefined,
-    open = (/** @type {Draft['mode']} */ mode) => () => setDraft({ ...(draft ?? draftFor(project)), mode });
+    approved_by = revisedValues(project).by,
+    is_added = isAddedByOrganisers(project),
+    changed = project.changed?.map((name) => t(`plan_${name}`)).join(' · ');
   return (
-    <tbody ref={body} data-project={project.id} data-code={workshop.code} data-saved={is_saved ? '' : undefined}>
+    <tbody data-project={project.id} data-code={workshop.code}>
       <tr>
         <th scope="row">
           <bdi class="strong" data-part="title">
@@ -63,6 +39,8 @@ export function ProjectRow({ row, origin, update, is_saved, onSaved }) {
             {workshop.sample && <Chip class="chip-sample" text={t('sample')} />}
             {update && project.unrevealed && <Chip text={t('projects_unrevealed')} />}
           </span>
+          {is_added && <span class="small soft">{t('projects_added')}</span>}
+          {changed && <span class="small soft">{`${t('projects_changed')} (${changed})`}</span>}
         </th>
         <td data-label={t('projects_lead')}>
           <bdi>{textOf(project, 'lead', lang) || '—'}</bdi>
@@ -70,39 +48,37 @@ export function ProjectRow({ row, origin, update, is_saved, onSaved }) {
         <td data-label={t('projects_deadline')} data-part="deadline">
           <span>{project.by ? dateText(i18n, project.by) : '—'}</span>
           {is_overdue && <Chip data-progress="overdue" text={t('track_overdue')} />}
-          {project.adopted_by && (
+          {approved_by !== undefined && <Approved value={approved_by && dateText(i18n, approved_by)} />}
+          {!project.approved && project.adopted_by && (
             <span class="small soft">{t('projects_moved_from', { date: dateText(i18n, project.adopted_by) })}</span>
           )}
         </td>
         <td data-label={t('track_state')}>
           {is_followed && <Chip data-progress={project.status} text={statusText(i18n, project.status)} />}
-          {!project.selected && <Chip text={t('projects_not_selected')} />}
+          {!project.selected && !is_added && <Chip text={t('projects_not_selected')} />}
         </td>
         <Spending row={row} />
         <td data-label={t('projects_news')} data-part="news">
           {news ? <bdi class="project-news">{news.text}</bdi> : <span class="soft">{t('projects_no_news')}</span>}
           {news && <span class="small soft">{dateText(i18n, news.date)}</span>}
-          {!update && project.timeline.length > 1 && <Timeline project={project} />}
+          {project.timeline.length > 1 && <Timeline project={project} />}
         </td>
         {update && (
           <td class="tracking-actions">
-            {may_update && (
-              <Button act="project-progress" label={t('projects_update')} expanded={!!draft} run={open('progress')} />
-            )}
-            {may_update && news && (
-              <IconButton act="project-news" label={t('track_latest')} icon="pencil" run={open('news')} />
-            )}
+            {is_followed && <Button act="project-progress" label={t('projects_update')} run={update} />}
           </td>
         )}
       </tr>
-      {draft && update && (
-        <tr class="tracking-edit">
-          <td colSpan={7}>
-            <ProjectForm key={draft.mode} {...{ row, draft, update }} onChange={setDraft} onClose={close} />
-          </td>
-        </tr>
-      )}
     </tbody>
+  );
+}
+
+/** @param {{value: string | null}} props empty if it was approved without one */
+function Approved({ value }) {
+  return (
+    <span class="small soft" data-part="approved">
+      {useI18n().t('projects_approved', { value: value || '—' })}
+    </span>
   );
 }
 
@@ -110,7 +86,8 @@ export function ProjectRow({ row, origin, update, is_saved, onSaved }) {
 function Spending({ row: { project, workshop } }) {
   const i18n = useI18n(),
     { t } = i18n,
-    { spent, cost, funding } = project;
+    { spent, cost, funding } = project,
+    approved = revisedValues(project).cost;
   return (
     <td data-label={t('projects_spent')} data-part="spent">
       <span class="num">
@@ -119,6 +96,7 @@ function Spending({ row: { project, workshop } }) {
       <span class="small soft">
         {cost ? t('projects_cost', { cost: costText(i18n, cost, workshop.money) }) : t('projects_no_cost')}
       </span>
+      {approved !== undefined && <Approved value={approved && costText(i18n, approved, workshop.money)} />}
       {funding && (
         <span class="small soft" data-part="funding">
           {t('projects_funded', {
@@ -126,7 +104,7 @@ function Spending({ row: { project, workshop } }) {
           })}
         </span>
       )}
-      {isOverCost(project) && <Chip data-progress="over-cost" text={t('projects_over_cost')} />}
+      {project.overspent && <Chip data-progress="over-cost" text={t('projects_over_cost')} />}
     </td>
   );
 }

@@ -1,27 +1,29 @@
 // The projects of many workshops as the rows of one table: their texts, order, filters and totals. Pure.
 
 import { toNumber } from '../../shared/numbers.js';
-import { isOverdue } from '../../shared/project_progress.js';
+import { isAddedByOrganisers, isOverdue } from '../../shared/project_progress.js';
 import { matcherFor } from '../start/search.js';
 
 /** @typedef {import('../../shared/wire.js').PlanProject} PlanProject */
+/** @typedef {import('../../shared/wire.js').Cost} Cost */
+/** @typedef {{code: string, money?: string, current_cost?: Cost, approved_cost?: Cost, spent?: number}} Amounts */
 /** @typedef {'what' | 'lead' | 'step' | 'objective'} TextName */
 /**
- * @typedef {Pick<PlanProject, 'item' | 'id' | 'number' | 'by' | 'adopted_by' | 'cost' | 'funding'> & Partial<Record<TextName, string>> & {
+ * @typedef {Pick<PlanProject, 'item' | 'id' | 'number' | 'by' | 'adopted_by' | 'cost' | 'funding' | 'subject' | 'origin' | 'taken_up' | 'changed' | 'approved'> & Partial<Record<TextName, string>> & {
  *   round: number,
  *   status: NonNullable<PlanProject['status']>,
  *   timeline: NonNullable<PlanProject['timeline']>,
  *   translations?: Partial<Record<TextName, Record<string, string>>>,
  *   selected: boolean,
  *   spent?: number,
- *   base?: number,
+ *   overspent?: boolean,
  *   unrevealed?: true,
- * }} Project `base` is absent if it cannot be updated
+ * }} Project
  */
-/** @typedef {{code: string, title: T, workspace: string, sample: boolean, archived: boolean, held?: number, money?: string, languages?: string[], unavailable?: true, projects: Project[]}} ProjectList */
+/** @typedef {Amounts & {title: T, workspace: string, sample: boolean, archived: boolean, held?: number, languages?: string[], unavailable?: true, projects: Project[]}} ProjectList */
 /** @typedef {{key: string, project: Project, workshop: ProjectList, is_overdue: boolean, is_followed: boolean}} Row */
 /** @typedef {{query: string, status: string, year: string}} Filter `status` may also be "overdue" or "not-selected" */
-/** @typedef {{money: string, spent: number, cost: {above: number, upto?: number} | null}} Total */
+/** @typedef {{money: string, spent: number, cost: Cost | null, approved: Cost | null}} Total */
 
 /** An answer in the reader's language if it is translated. @param {Project} project @param {TextName} name @param {string} lang */
 export const textOf = (project, name, lang) => project.translations?.[name]?.[lang] ?? project[name] ?? '';
@@ -29,12 +31,6 @@ export const textOf = (project, name, lang) => project.translations?.[name]?.[la
 /** @param {Project} project @param {string} lang */
 export const titleOf = (project, lang) =>
   textOf(project, 'what', lang) || textOf(project, 'step', lang) || (project.number ?? project.id);
-
-/** @param {Project} project */
-export function isOverCost({ spent, cost, funding }) {
-  const limit = funding && !funding.in_other_currency ? funding.amount : cost?.upto;
-  return spent !== undefined && limit !== undefined && spent > toNumber(limit);
-}
 
 /** @param {Row} row */
 function stageOf({ is_overdue, project: { status } }) {
@@ -49,8 +45,8 @@ const dueOf = ({ project: { by = '9999' } }) => by.padEnd(10, '9');
 export function rowsOf(workshops, now) {
   const rows = workshops.flatMap((workshop) =>
     workshop.projects.map((project) => {
-      const is_followed = project.selected || project.timeline.length > 0,
-        key = [workshop.code, project.item, project.round, project.id, project.base === undefined].join('/');
+      const is_followed = project.selected || isAddedByOrganisers(project) || project.timeline.length > 0,
+        key = `${workshop.code}/${project.subject}`;
       return { key, project, workshop, is_followed, is_overdue: is_followed && isOverdue(project, now) };
     }),
   );
@@ -62,7 +58,7 @@ export function rowsOf(workshops, now) {
 
 /** @param {Row} row @param {string} status */
 function hasStatus({ project, is_followed, is_overdue }, status) {
-  if (status === 'not-selected') return !project.selected;
+  if (status === 'not-selected') return !is_followed;
   return is_followed && (status === '' || (status === 'overdue' ? is_overdue : project.status === status));
 }
 
@@ -84,25 +80,39 @@ export function filterRows(rows, { query, status, year }) {
   );
 }
 
-/** One for each currency. A dropped project's spending counts, and its cost does not. @param {Row[]} rows @returns {Total[]} */
-export function totalsOf(rows) {
-  /** @type {Map<string, Total>} */
-  const totals = new Map();
-  for (const { project, workshop } of rows) {
-    const money = workshop.money?.trim() ?? '',
-      cost = project.status === 'dropped' ? undefined : project.cost;
-    if (!cost && project.spent === undefined) continue;
+/** For the subtotal of a filtered list. A dropped project's spending counts, and its cost does not. @param {Row} row @returns {Amounts} */
+export const amountsOf = ({ workshop: { code, money }, project: { status, cost, spent } }) => ({
+  code,
+  money,
+  spent,
+  current_cost: status === 'dropped' ? undefined : cost,
+});
+
+/** @param {(Cost | undefined)[]} costs @returns {Cost | null} */
+function sumOf(costs) {
+  const known = costs.flatMap((cost) => cost ?? []),
+    add = (/** @type {keyof Cost} */ bound) => known.reduce((sum, cost) => sum + toNumber(cost[bound] ?? 0), 0);
+  if (known.length === 0) return null;
+  return { above: add('above'), upto: known.every(({ upto }) => upto !== undefined) ? add('upto') : undefined };
+}
+
+/** One for each currency. It has an approved total only if all of its plans have one. @param {Amounts[]} parts @returns {Total[]} */
+export function totalsOf(parts) {
+  /** @type {Map<string, Amounts[]>} */
+  const by_money = new Map();
+  for (const part of parts) {
+    if (!part.current_cost && !part.approved_cost && part.spent === undefined) continue;
     // Amounts without a currency may be in different ones.
-    const key = money.toUpperCase() || workshop.code,
-      total = totals.get(key) ?? { money, spent: 0, cost: null };
-    totals.set(key, total);
-    total.spent += project.spent ?? 0;
-    if (!cost) continue;
-    const { above, upto } = total.cost ?? { above: 0, upto: 0 };
-    total.cost = {
-      above: above + toNumber(cost.above),
-      upto: upto === undefined || cost.upto === undefined ? undefined : upto + toNumber(cost.upto),
-    };
+    const key = part.money?.trim().toUpperCase() || part.code;
+    if (!by_money.has(key)) by_money.set(key, []);
+    by_money.get(key)?.push(part);
   }
-  return [...totals.values()].sort((a, b) => a.money.localeCompare(b.money));
+  return [...by_money.values()]
+    .map((same) => ({
+      money: same[0].money?.trim() ?? '',
+      spent: same.reduce((sum, { spent = 0 }) => sum + toNumber(spent), 0),
+      cost: sumOf(same.map((one) => one.current_cost)),
+      approved: same.every((one) => one.approved_cost) ? sumOf(same.map((one) => one.approved_cost)) : null,
+    }))
+    .sort((a, b) => a.money.localeCompare(b.money));
 }

@@ -5,16 +5,17 @@ import { costText } from '../../shared/answers.js';
 import { inDigits } from '../../shared/numbers.js';
 import { Button } from '../components/button.jsx';
 import { useI18n } from '../components/context.js';
+import { Dialog, showDialog } from '../components/dialog.jsx';
 import { Select } from '../components/fields.jsx';
 import { joinFacts } from '../components/format.js';
 import { useRefresh } from '../components/hooks.js';
 import { TableHead } from '../components/table.jsx';
 import { ErrorText, Note, Status } from '../components/text.jsx';
+import { ProgressPanel } from '../plan/progress_panel.jsx';
 import { STATUSES, statusText } from '../projects/progress.js';
 import { ProjectRow } from './project_row.jsx';
-import { filterRows, rowsOf, titleOf, totalsOf } from './project_rows.js';
+import { amountsOf, filterRows, rowsOf, totalsOf } from './project_rows.js';
 import { Targets } from './targets.jsx';
-import { createUpdater } from './updates.js';
 import { downloadWorkbook } from './workbook.js';
 
 /** @typedef {import('./project_rows.js').ProjectList} ProjectList */
@@ -40,7 +41,6 @@ export function ProjectsPage({ api, only, workspaces, place, onChooseWorkshop, a
   const [problem, setProblem] = useState('');
   const [filter, setFilter] = useState({ query: '', status: '', year: '' });
   const [count, setCount] = useState(PAGE_ROWS);
-  const [saved, setSaved] = useState(/** @type {Row | null} */ (null));
   const reload = useCallback(async () => {
     try {
       const workshops = await api.projects.list(only);
@@ -70,7 +70,18 @@ export function ProjectsPage({ api, only, workspaces, place, onChooseWorkshop, a
     rows = useMemo(() => filterRows(every_row, filter), [every_row, filter]);
   if (!all) return <ErrorText>{problem}</ErrorText>;
 
-  const update = accessTo && createUpdater(api, accessTo, reload),
+  /** @param {ProjectList} workshop @param {string} [focus] a project's id in the register */
+  function openProgress({ code, title, archived }, focus) {
+    const access = accessTo?.(code);
+    if (!access) return;
+    showDialog({ i18n }, () => (
+      <Dialog name="progress" title={i18n.pick(title).text} wide>
+        <ProgressPanel {...{ api, access, focus }} is_archived={archived} onSaved={reload} />
+      </Dialog>
+    ));
+  }
+  const single = workshops.length === 1 && (every_row.length > 0 || only) ? workshops[0] : null,
+    is_filtered = Object.values(filter).some((value) => value.trim()),
     origin = {
       workspaces: workspaces.length > 1 && !place.workspace ? workspaces : null,
       has_workshop: workshops.length > 1,
@@ -92,7 +103,7 @@ export function ProjectsPage({ api, only, workspaces, place, onChooseWorkshop, a
         .map(({ code, title }) => (
           <Note key={code} class="start-warning" text={t('projects_unavailable', { title: i18n.pick(title).text })} />
         ))}
-      {every_row.length > 0 && <Totals rows={rows} />}
+      {every_row.length > 0 && <Totals rows={rows} amounts={is_filtered ? rows.map(amountsOf) : workshops} />}
       {(every_row.length > 0 || place.workshop !== '') && (
         <div class="row tracking-filters">
           <Filters rows={every_row} filter={filter} onChange={(part) => setFilter({ ...filter, ...part })} />
@@ -117,24 +128,19 @@ export function ProjectsPage({ api, only, workspaces, place, onChooseWorkshop, a
       )}
       <Status
         class="soft start-none"
-        text={
-          rows.length === 0
-            ? t(every_row.length === 0 ? 'projects_none' : 'projects_no_match')
-            : saved && t('projects_saved', { title: titleOf(saved.project, i18n.lang) })
-        }
+        text={rows.length === 0 ? t(every_row.length === 0 ? 'projects_none' : 'projects_no_match') : ''}
       />
-      {update && rows.some(({ project }) => project.unrevealed) && (
+      {accessTo && rows.some(({ project }) => project.unrevealed) && (
         <Note class="start-warning small" data-part="unrevealed" text={t('projects_unrevealed_about')} />
       )}
       {rows.length > 0 && (
         <table class="table card tracking-table">
-          <TableHead headings={[...headings.map((key) => t(key)), ...(update ? [null] : [])]} />
+          <TableHead headings={[...headings.map((key) => t(key)), ...(accessTo ? [null] : [])]} />
           {rows.slice(0, count).map((row) => (
             <ProjectRow
               key={row.key}
-              {...{ row, origin, update }}
-              is_saved={row.key === saved?.key}
-              onSaved={() => setSaved(row)}
+              {...{ row, origin }}
+              update={accessTo && (() => openProgress(row.workshop, row.project.subject))}
             />
           ))}
         </table>
@@ -146,9 +152,12 @@ export function ProjectsPage({ api, only, workspaces, place, onChooseWorkshop, a
           run={() => setCount(count + 4 * PAGE_ROWS)}
         />
       )}
-      {workshops.length === 1 && (every_row.length > 0 || only) && (
-        <Targets key={workshops[0].code} api={api} workshop={workshops[0]} access={accessTo?.(workshops[0].code)} />
+      {single && accessTo && (
+        <div class="row">
+          <Button act="open-progress" label={t('projects_progress')} icon="clock" run={() => openProgress(single)} />
+        </div>
       )}
+      {single && <Targets key={single.code} api={api} workshop={single} />}
     </section>
   );
 }
@@ -210,14 +219,14 @@ function Filters({ rows, filter, onChange }) {
   );
 }
 
-/** Of the rows that the filters leave. @param {{rows: Row[]}} props */
-function Totals({ rows }) {
+/** Of the rows that the filters leave. @param {{rows: Row[], amounts: import('./project_rows.js').Amounts[]}} props */
+function Totals({ rows, amounts }) {
   const i18n = useI18n(),
     { t } = i18n,
     countOf = (/** @type {(row: Row) => unknown} */ test) => rows.filter(test).length;
   const dropped = countOf(({ project }) => project.status === 'dropped'),
     uncosted = countOf(({ project }) => !project.cost && project.status !== 'dropped'),
-    totals = totalsOf(rows);
+    totals = totalsOf(amounts);
   const counts = /** @type {const} */ ([
     ['all', t('projects'), rows.length],
     ['done', statusText(i18n, 'done'), countOf(({ project }) => project.status === 'done')],
@@ -236,10 +245,13 @@ function Totals({ rows }) {
       {totals.length > 0 && (
         <div class="card" data-total="spent">
           <dt class="small soft">{t('projects_spent')}</dt>
-          {totals.map(({ money, spent, cost }, at) => (
+          {totals.map(({ money, spent, cost, approved }, at) => (
             <dd key={at} data-money={money}>
               <b class="num">{costText(i18n, { above: spent, upto: spent }, money)}</b>
               {cost && <span class="soft">{t('projects_cost', { cost: costText(i18n, cost, money) })}</span>}
+              {approved && (
+                <span class="soft">{t('projects_approved', { value: costText(i18n, approved, money) })}</span>
+              )}
             </dd>
           ))}
           {dropped + uncosted > 0 && (

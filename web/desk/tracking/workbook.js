@@ -2,11 +2,11 @@
 
 import { fileNameOf } from '../../shared/file_name.js';
 import { toNumber } from '../../shared/numbers.js';
-import { latestNews, localDay } from '../../shared/project_progress.js';
+import { isAddedByOrganisers, latestNews, localDay } from '../../shared/project_progress.js';
 import { saveFile } from '../../shared/save_file.js';
 import { statusText } from '../projects/progress.js';
 import { nameOfWorkspaceId } from '../workspaces/names.js';
-import { isOverCost, textOf, titleOf } from './project_rows.js';
+import { textOf, titleOf } from './project_rows.js';
 
 /** @typedef {import('./project_rows.js').Row} Row */
 /** @typedef {import('../files/spreadsheets.js').Cell} Cell */
@@ -27,14 +27,14 @@ export async function downloadWorkbook(i18n, rows, workspaces) {
     ['projects_objective', 32, ({ project }) => text(textOf(project, 'objective', lang))],
     ['projects_lead', 22, ({ project }) => text(textOf(project, 'lead', lang))],
     ['projects_deadline', 14, ({ project }) => day(project.by)],
-    ['projects_first_deadline', 14, ({ project }) => day(project.adopted_by ?? project.by)],
+    ['projects_first_deadline', 14, ({ project }) => day(project.approved?.by ?? project.adopted_by ?? project.by)],
     ['track_state', 14, ({ project, is_followed }) => text(is_followed && statusText(i18n, project.status))],
     ['projects_not_selected', 13, ({ project }) => text(!project.selected && t('projects_not_selected'))],
     ['track_overdue', 11, ({ is_overdue }) => text(is_overdue && t('track_overdue'))],
     ['projects_spent', 13, ({ project }) => amount(project.spent)],
     ['projects_cost_from', 13, ({ project }) => amount(project.cost?.above)],
     ['projects_cost_to', 13, ({ project }) => amount(project.cost?.upto)],
-    ['projects_over_cost', 13, ({ project }) => text(isOverCost(project) && t('projects_over_cost'))],
+    ['projects_over_cost', 13, ({ project }) => text(project.overspent && t('projects_over_cost'))],
     ['projects_currency', 10, ({ workshop }) => text(workshop.money)],
     ['projects_news', 50, ({ project }) => text(latestNews(project, lang)?.text)],
     ['projects_news_date', 14, ({ project }) => day(latestNews(project, lang)?.date)],
@@ -44,6 +44,10 @@ export async function downloadWorkbook(i18n, rows, workspaces) {
       ({ workshop }) => text(i18n.pick(workshop.title).text + (workshop.sample ? ` (${t('sample')})` : '')),
     ],
     ['projects_held', 14, ({ workshop: { held } }) => day(held ? localDay(held) : undefined)],
+    ['projects_approved_from', 13, ({ project }) => amount(project.approved?.cost?.above)],
+    ['projects_approved_to', 13, ({ project }) => amount(project.approved?.cost?.upto)],
+    ['projects_added', 22, ({ project }) => text(isAddedByOrganisers(project) && t('projects_added'))],
+    ['projects_changed', 22, ({ project }) => text(project.changed?.map((name) => t(`plan_${name}`)).join(' · '))],
   ];
   if (workspaces.some(({ name }) => name))
     columns.unshift(['workspace', 22, ({ workshop }) => text(nameOfWorkspaceId(i18n, workspaces, workshop.workspace))]);

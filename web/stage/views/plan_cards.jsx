@@ -2,7 +2,7 @@
 
 import { costText, dateText } from '../../shared/answers.js';
 import { inDigits } from '../../shared/numbers.js';
-import { isOverdue, latestNews } from '../../shared/project_progress.js';
+import { isAddedByOrganisers, isOverdue, latestNews, revisedValues } from '../../shared/project_progress.js';
 import { UserText } from '../components/user_text.jsx';
 import { useProjector } from '../context.js';
 import { Answers } from './answers.jsx';
@@ -42,6 +42,26 @@ function Progress({ project }) {
   );
 }
 
+/** What the organisers added or changed, and the approved values of what was revised. @param {{project: PlanProject, money?: string}} props */
+function Changes({ project, money }) {
+  const { i18n } = useProjector();
+  const { cost, by } = revisedValues(project),
+    approved = [by && dateText(i18n, by), cost && costText(i18n, cost, money)].filter(Boolean).join(' · '),
+    changed = (project.changed ?? []).map((name) => i18n.t(`plan_${name}`)).join(' · '),
+    notes = [
+      isAddedByOrganisers(project) && i18n.t('plan_organisers_added'),
+      changed && `${i18n.t('plan_organisers_changed')} (${changed})`,
+      approved && i18n.t('plan_approved_value', { value: approved }),
+    ].filter(Boolean);
+  return notes.length === 0 ? null : (
+    <p class="project-changes">
+      {notes.map((note, at) => (
+        <span key={at}>{note}</span>
+      ))}
+    </p>
+  );
+}
+
 /** @param {Listed & {chosen: ReturnType<Summary['chosenOf']>[number]}} props */
 export function ChosenCard({ chosen: { project, priority }, plan, paging }) {
   const { i18n } = useProjector();
@@ -61,7 +81,8 @@ export function ChosenCard({ chosen: { project, priority }, plan, paging }) {
         <Name project={project} />
       </h2>
       <Answers answers={answers} />
-      {plan.tracked && <Progress project={project} />}
+      <Changes project={project} money={plan.money} />
+      {(plan.tracked || project.status) && <Progress project={project} />}
     </li>
   );
 }
@@ -69,7 +90,8 @@ export function ChosenCard({ chosen: { project, priority }, plan, paging }) {
 /** @param {Listed & {entry: ReturnType<Summary['timelineOf']>[number]}} props */
 export function Deadline({ entry: { project, by, at }, plan, paging }) {
   const { i18n, now } = useProjector();
-  const status = isOverdue(project, now()) ? 'overdue' : project.status,
+  const status = plan.tracked && isOverdue(project, now()) ? 'overdue' : project.status,
+    approved = revisedValues(project).by,
     { lead } = translated(project, i18n.lang);
   return (
     <li class={`deadline ${paging}`} data-deadline={by} style={{ '--at': at }}>
@@ -80,11 +102,14 @@ export function Deadline({ entry: { project, by, at }, plan, paging }) {
             <bdi>{lead}</bdi>
           </span>
         )}
+        {approved && (
+          <span class="project-changes">{i18n.t('plan_approved_value', { value: dateText(i18n, approved) })}</span>
+        )}
       </p>
       <p class="deadline-track">
-        <time class="tag" dateTime={by} data-state={plan.tracked ? status : undefined}>
+        <time class="tag" dateTime={by} data-state={status}>
           {dateText(i18n, by)}
-          {plan.tracked && status && ` · ${i18n.t(`progress_${status.replace('-', '_')}`)}`}
+          {status && ` · ${i18n.t(`progress_${status.replace('-', '_')}`)}`}
         </time>
       </p>
     </li>
@@ -109,6 +134,7 @@ function Project({ project, money, shows_progress }) {
         {!!helpers && <span class="tag">{i18n.t('plan_helpers', { n: helpers })}</span>}
       </p>
       {answers.length > 0 && <Answers answers={answers} />}
+      <Changes project={project} money={money} />
       {shows_progress && <Progress project={project} />}
     </li>
   );
@@ -122,6 +148,7 @@ export function Priority({ row: { objective, projects, number }, plan, paging })
     supportText(i18n, plan, objective),
     runoff && runoffText(i18n, runoff),
     tied_with && i18n.t('plan_by_tie_break'),
+    objective.dropped_by_room && i18n.t('plan_room_dropped'),
     number === null && i18n.t('plan_not_adopted'),
   ];
   const remark =
@@ -149,10 +176,10 @@ export function Priority({ row: { objective, projects, number }, plan, paging })
         <ul class="projects">
           {projects.map((project) => (
             <Project
-              key={`${project.item}/${project.id}`}
+              key={project.subject}
               project={project}
               money={plan.money}
-              shows_progress={!!plan.tracked && (number !== null || !!project.status)}
+              shows_progress={!!project.status || (!!plan.tracked && number !== null)}
             />
           ))}
         </ul>

@@ -13,24 +13,6 @@ const LOOSE_ENDS_MAX = 6; // the public page and the documents have all
 /** The project with its answers in a language, as far as they are translated. @param {PlanProject} project @param {string} lang @returns {PlanProject} */
 export const translated = (project, lang) => translatedAnswers(project, project.translations, lang);
 
-/** The plan as it was adopted: no page shows a status or news of a plan that is not tracked. @param {Plan} plan @returns {Plan} */
-export function asAdopted(plan) {
-  /** @param {Plan['objectives']} objectives */
-  const withFirstDeadlines = (objectives) =>
-    objectives.map((objective) => ({
-      ...objective,
-      projects: objective.projects.map((project) => ({ ...project, by: project.adopted_by ?? project.by })),
-    }));
-  const objectives = withFirstDeadlines(plan.objectives);
-  return {
-    ...plan,
-    tracked: false,
-    remaining_cost: undefined,
-    objectives,
-    ...(plan.not_adopted && { not_adopted: withFirstDeadlines(plan.not_adopted) }),
-  };
-}
-
 /** The projects of the adopted priorities. @param {Plan} plan */
 function projectsIn({ objectives }) {
   const all = objectives
@@ -38,23 +20,38 @@ function projectsIn({ objectives }) {
       annulled ? [] : projects.map((project) => ({ project, priority: text })),
     )
     .filter(({ project }) => !project.void)
-    .map((each) => ({ ...each, key: `${each.project.item}/${each.project.id}` }));
+    .map((each) => ({ ...each, key: each.project.subject }));
   return all.filter(({ key }, at) => all.findIndex((other) => other.key === key) === at);
 }
 
-/** Each selected project once, the most votes first. @param {Plan} plan */
-export const chosenOf = (plan) =>
-  projectsIn(plan)
-    .filter(({ project }) => project.chosen)
+/** Each selected project once, the most votes first, with those that joined them later. @param {Plan} plan */
+export function chosenOf(plan) {
+  const all = projectsIn(plan);
+  if (!all.some(({ project }) => project.chosen)) return [];
+  return all
+    .filter(({ project }) => project.chosen || project.planned)
     .sort((a, b) => (b.project.votes ?? 0) - (a.project.votes ?? 0));
+}
 
-/** The total with what it covers, and what it leaves out. @param {import('../../shared/i18n.js').I18n} i18n @param {Plan} plan */
-export function totalOf(i18n, { cost, remaining_cost, money, covers, uncosted, not_adopted }) {
-  const key = covers === 'chosen' ? 'plan_total_chosen' : not_adopted?.length ? 'plan_total_adopted' : 'plan_total_all';
+/** @param {Plan} plan */
+function totalKey({ version, dropped, covers, not_adopted }) {
+  if (version || dropped) return 'plan_total_current';
+  return covers === 'chosen' ? 'plan_total_chosen' : not_adopted?.length ? 'plan_total_adopted' : 'plan_total_all';
+}
+
+/**
+ * The total with what it covers, the approved total, and what it leaves out.
+ * @param {import('../../shared/i18n.js').I18n} i18n @param {Plan} plan @param {boolean} [is_version] the plan is an approved version
+ */
+export function totalOf(i18n, plan, is_version = false) {
+  const { current_cost: cost, approved_cost, money, uncosted } = plan,
+    approved = (/** @type {typeof cost} */ total) =>
+      total ? i18n.t('plan_approved_value', { value: costText(i18n, total, money) }) : '',
+    current = cost ? i18n.t(totalKey(plan), { cost: costText(i18n, cost, money) }) : '';
   return {
-    sum: cost ? i18n.t(key, { cost: costText(i18n, cost, money) }) : '',
+    sum: is_version ? approved(cost) : current,
     gap: [
-      remaining_cost && i18n.t('plan_total_remaining', { cost: costText(i18n, remaining_cost, money) }),
+      !is_version && approved(approved_cost),
       uncosted && i18n.t(cost ? 'plan_total_without' : 'plan_total_none', { n: uncosted }),
     ]
       .filter(Boolean)

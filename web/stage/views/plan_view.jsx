@@ -1,5 +1,6 @@
 // The action plan: the selected projects, their deadlines, the priorities with all their projects, and what is still open.
 
+import { dateText } from '../../shared/answers.js';
 import { localDay, showsAsAdopted } from '../../shared/project_progress.js';
 import { canBeTyped } from '../../shared/qr.js';
 import { FitList } from '../components/fit_list.jsx';
@@ -10,7 +11,7 @@ import { usePage, useProjector } from '../context.js';
 import { sizesFrom } from '../fit.js';
 import { useFit } from '../use_fit.js';
 import { ChosenCard, Deadline, Priority } from './plan_cards.jsx';
-import { asAdopted, chosenOf, looseEndsOf, priorityRows, timelineOf, totalOf } from './plan_summary.js';
+import { chosenOf, looseEndsOf, priorityRows, timelineOf, totalOf } from './plan_summary.js';
 
 /** @typedef {import('../../shared/wire.js').Plan} Plan */
 
@@ -97,15 +98,18 @@ function Pages({ plan }) {
 }
 
 /** @param {import('../context.js').ViewProps} props */
-export function PlanView({ plan, ...props }) {
+export function PlanView({ plan: current, ...props }) {
   const { i18n } = useProjector();
-  if (!plan) return null;
+  if (!current) return null;
   const { scene, state } = props,
-    omits_progress = plan.tracked === true && showsAsAdopted(state.stage),
-    { sum, gap } = totalOf(i18n, plan);
+    adopted = showsAsAdopted(state.stage) ? current.adopted : undefined,
+    plan = adopted ?? current,
+    version = adopted?.version,
+    title = version ? i18n.t('plan_approved_on', { date: dateText(i18n, version.date) }) : i18n.t('plan'),
+    { sum, gap } = totalOf(i18n, plan, !!version);
   const heading = (
     <>
-      <Heading scene={scene} state={state} title={i18n.t(omits_progress ? 'plan_as_adopted' : 'plan')}>
+      <Heading scene={scene} state={state} title={title}>
         {plan.objectives.length === 0 && <p class="plan-none">{i18n.t('plan_none')}</p>}
         {(sum || gap) && (
           <p class="plan-total">
@@ -118,7 +122,7 @@ export function PlanView({ plan, ...props }) {
   );
   return (
     <Screen class="plan" {...props} heading={heading}>
-      <Pages plan={omits_progress ? asAdopted(plan) : plan} />
+      <Pages plan={plan} />
     </Screen>
   );
 }

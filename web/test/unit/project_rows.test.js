@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { filterRows, rowsOf, totalsOf } from '../../desk/tracking/project_rows.js';
+import { amountsOf, filterRows, rowsOf, totalsOf } from '../../desk/tracking/project_rows.js';
 
 const NOW = Date.parse('2027-06-15T12:00:00');
 const project = (id, more) => ({ id, what: id, status: 'not-started', timeline: [], selected: true, ...more });
@@ -37,10 +37,18 @@ test('totals keep currencies apart, and leave out the cost of dropped projects b
     workshop('4', '', project('f', { spent: 1 })),
     workshop('5', '', project('g', { spent: 3 })),
   ];
-  assert.deepEqual(totalsOf(rowsOf(lists, NOW)), [
-    { money: '', spent: 1, cost: null },
-    { money: '', spent: 3, cost: null },
-    { money: 'EUR', spent: 42, cost: { above: 200, upto: 1000 } },
-    { money: 'USD', spent: 7, cost: { above: 600, upto: undefined } },
+  assert.deepEqual(totalsOf(rowsOf(lists, NOW).map(amountsOf)), [
+    { money: '', spent: 1, cost: null, approved: null },
+    { money: '', spent: 3, cost: null, approved: null },
+    { money: 'EUR', spent: 42, cost: { above: 200, upto: 1000 }, approved: null },
+    { money: 'USD', spent: 7, cost: { above: 600, upto: undefined }, approved: null },
   ]);
+});
+
+test('plans have an approved total together only if each of them was approved', () => {
+  const exact = (amount) => ({ above: amount, upto: amount }),
+    draft = { money: 'EUR', current_cost: exact(30) },
+    approved = { ...draft, approved_cost: exact(20) };
+  assert.deepEqual(totalsOf([approved, approved]), [{ money: 'EUR', spent: 0, cost: exact(60), approved: exact(40) }]);
+  assert.equal(totalsOf([approved, draft])[0].approved, null);
 });

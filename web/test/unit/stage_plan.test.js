@@ -4,7 +4,7 @@ import { chosenOf, priorityRows, timelineOf, totalOf, translated } from '../../s
 
 test('each selected project has one card, the most votes first, and none if it or its priority was annulled', () => {
   const project = (/** @type {string} */ id, /** @type {object} */ more) => ({
-    item: 'tables',
+    subject: id,
     id,
     chosen: true,
     ...more,
@@ -13,10 +13,11 @@ test('each selected project has one card, the most votes first, and none if it o
     { projects: [project('1-1', { votes: 2 }), project('1-2', { chosen: false }), project('1-3', { void: true })] },
     { projects: [project('2-1', { votes: 5 }), project('1-1', { votes: 2 })] },
     { projects: [project('3-1', { votes: 9 })], void: 'A mistake' },
+    { projects: [project('added', { chosen: false, planned: true })] },
   ];
   assert.deepEqual(
     chosenOf(/** @type {any} */ ({ objectives })).map((each) => each.project.id),
-    ['2-1', '1-1'],
+    ['2-1', '1-1', 'added'],
   );
 });
 
@@ -36,13 +37,17 @@ test('the total says what it covers and how many projects it leaves out', () => 
     t: (/** @type {string} */ key, /** @type {object} */ args) => `${key} ${Object.values(args)}`,
   });
   const total = (/** @type {any} */ plan) => Object.values(totalOf(i18n, plan));
-  const cost = { above: 0, upto: 500 };
-  assert.deepEqual(total({ cost, covers: 'chosen', uncosted: 1 }), [
+  const current_cost = { above: 0, upto: 500 };
+  assert.deepEqual(total({ current_cost, covers: 'chosen', uncosted: 1 }), [
     'plan_total_chosen cost_upto 500',
     'plan_total_without 1',
   ]);
-  assert.deepEqual(total({ cost, covers: 'all' }), ['plan_total_all cost_upto 500', '']);
+  assert.deepEqual(total({ current_cost, covers: 'all' }), ['plan_total_all cost_upto 500', '']);
   assert.deepEqual(total({ covers: 'chosen', uncosted: 2 }), ['', 'plan_total_none 2']);
+  assert.deepEqual(total({ current_cost, approved_cost: { above: 400, upto: 400 }, version: { number: 1 } }), [
+    'plan_total_current cost_upto 500',
+    'plan_approved_value 400',
+  ]);
 });
 
 test('the timeline has the selected projects by deadline, or all projects before any is selected', () => {
@@ -52,8 +57,10 @@ test('the timeline has the selected projects by deadline, or all projects before
     { id: 'early', by: '2027-01-11' },
     { id: 'middle', by: '2027-01-16' },
   ];
-  const timeline = (/** @type {object[]} */ all) =>
-    timelineOf(/** @type {any} */ ({ objectives: [{ projects: all }] })).map(({ project, at }) => [project.id, at]);
+  const timeline = (/** @type {{id: string}[]} */ all) =>
+    timelineOf(
+      /** @type {any} */ ({ objectives: [{ projects: all.map((one) => ({ ...one, subject: one.id })) }] }),
+    ).map(({ project, at }) => [project.id, at]);
   assert.deepEqual(timeline(projects), [
     ['early', 0],
     ['middle', 0.25],
