@@ -106,6 +106,7 @@ async function live(t) {
   await byWire.act('close', { item: 'size' });
   await byWire.act('limit', { item: 'size', max: '100' });
   await byWire.act('plan', { base: 0, set: { 'strategy:vision': 'Known for quality' } });
+  await byWire.act('register', { base: 0, set: { changes: [{ subject: 'strategy', field: 'start', value: '2027' }] } });
   await byWire.act('add', { what: extra });
   await byWire.act('replace', { item: extra.id, what: { ...extra, title: 'Another one' } });
   await byWire.act('move', { item: extra.id });

@@ -56,11 +56,21 @@ const derivedVote = (idea) => ({
   ...{ id: 'derived', kind: 'vote', title: 'Sample', method: 'plurality' },
   options: ['a', 'b'].map((id) => ({ id, text: id, from: [{ item: 'few', options: [idea] }] })),
 });
+/** @param {string} text */
+const registerSets = (text) => [
+  ...eachAlone(['subject', 'indicator', 'key', 'value'], text).map((member) => ({
+    changes: [{ subject: 'strategy', indicator: 'a', field: 'note', key: '2020-01', value: 'Sample', ...member }],
+  })),
+  { approve: { number: 1, body: text, date: '2020-01-01' } },
+  { withdraw: { version: 1 }, reason: text },
+  { move: { from: text, to: 'strategy' } },
+];
 /** Each command gets all of these, and ignores the members that it does not take. */
 const commandMembers = [
   { word: marks(11_000), options: Array(4).fill(marks(11_000)), text: marks(4000), category: marks(4000) },
   { word: marks(MESSAGE / 2), options: [marks(MESSAGE / 2)], text: 'Reason' },
   { what: derivedVote(marks(11_000)), set: { what: marks(11_000) }, was: { what: marks(11_000) }, option: 'a' },
+  { set: { changes: Array(60).fill({ subject: 'strategy', field: 'vision', value: marks(790) }), reason: marks(790) } },
   Object.fromEntries(['view', 'then', 'mode', 'state', 'face', 'theme'].map((name) => [name, marks(10_000)])),
 ];
 
@@ -94,6 +104,7 @@ const routesOfWorkshop = {
     { base: 0, set: { 'strategy:background': marks(BODY) } },
     { base: 0, set: { [`strategy:${filler(BODY)}`]: '' } },
   ],
+  register: registerSets(marks(BODY)).map((set) => ({ base: 0, set })),
   'watch-links': [{ label: marks(BODY) }, { label: 'Sample', item: marks(BODY) }],
   'watch-links/revoke': [{ token: marks(BODY) }],
   transfers: large,

@@ -28,6 +28,8 @@ const EXAMPLES = {
   'GET /api/watch/*': { wildcard: `TOKEN/images/${IMAGE.hash}` },
   add_watch_link: { body: { label: 'Probe' } },
   revoke_watch_link: { body: { token: 'TOKEN' } },
+  prove_growth: { query: 'from=1' },
+  prove: { query: 'entry=2' },
   whole_round: { each_round: true },
   download_ballots: { query: 'format=abif' },
 };
@@ -109,7 +111,7 @@ export class Audience {
         ask: (world) =>
           world.http(
             route.method,
-            `${route.path.replace('*', wildcard)}?item=${item}&round=${round}&role=${role}&entry=2&from=1&lang=en&${query}`,
+            `${route.path.replace('*', wildcard)}?item=${item}&round=${round}&role=${role}&lang=en&${query}`,
             { ...credentialsOf(this.name, world), body: route.method === 'POST' ? body : undefined },
           ),
       }));

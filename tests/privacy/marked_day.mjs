@@ -2,12 +2,15 @@
 
 import assert from 'node:assert/strict';
 
+import { changesOf } from '../plan/register.mjs';
 import { agendaOf, poll } from '../support/agenda.mjs';
 
 /** Who may read a marker, from the widest circle to the narrowest. Each may also read those before it. */
 export const CIRCLES = ['room', 'publishing', 'organisers', 'auditors', 'signed log'];
 
 const PEOPLE = [0, 1, 2, 3, 4, 5];
+const DAY = '2026-01-15';
+const PROJECT = 'project/tables/1/1-2';
 const from = (item, option) => [{ item, round: 1, options: [option] }];
 const written = (id, more) => poll(id, { method: 'words', as: 'cards', options: undefined, ...more });
 
@@ -23,8 +26,11 @@ export class MarkedDay {
   markers = new Map();
   /** @type {{item: string, round: number}[]} */
   rounds = [];
+  /** The queries of versions and reports. Some are from before a text was hidden. @type {string[]} */
+  fixed_plans = [];
   #voters = [];
   #ids = 0;
+  #entry = 0;
 
   /** @param {import('./world.mjs').World} world with its `desk` connected @param {boolean} has_cards */
   constructor(world, has_cards) {
@@ -44,11 +50,22 @@ export class MarkedDay {
   async #send(line, message) {
     const answer = await this.world.ask(line, { id: `message-${this.#ids++}`, ...message });
     assert.equal(answer.type, 'receipt', JSON.stringify([message, answer]));
+    this.#entry = answer.entry;
     return answer;
   }
 
   act = (command, fields) => this.#send(this.world.desk, { type: 'act', do: command, ...fields });
   #hide = (item, word) => this.act('cover', { item, word, text: 'Sample reason' });
+
+  #register = (set) => this.act('register', { base: this.#entry, set });
+
+  /** Records a version and issues a report. */
+  async #fixPlan() {
+    const number = this.fixed_plans.length / 2 + 1;
+    await this.#register({ approve: { number, body: 'Sample board', date: DAY } });
+    await this.#register({ issue: { number, from: DAY, to: DAY } });
+    this.fixed_plans.push(`version=${number}`, `report=${number}`);
+  }
 
   async #hold(what, ballots, { reveals = true } = {}) {
     const item = what.id;
@@ -72,9 +89,10 @@ export class MarkedDay {
     await this.#choosePriorities();
     await this.#writeProjects();
     await this.#writePlan();
+    await this.#revisePlan();
     await this.#askQuestions();
     await this.#voteInSecret();
-    await this.act('show', { view: 'plan' });
+    await this.act('show', { view: 'plan', face: this.has_cards ? 'adopted' : 'picture' });
   }
 
   async #join() {
@@ -151,6 +169,7 @@ export class MarkedDay {
       what: { based_on: from('priorities', 'b')[0], options: tables.slice(1) },
     });
     await this.act('close', { item: 'carried' });
+    await this.#fixPlan();
     this.#wasPublic(await this.#hide('ideas', kept), 'hidden option', 'translated option');
     this.#wasPublic(await this.#hide('ideas', corrected), 'corrected option');
     this.#wasPublic(await this.#hide('ideas', quoted), 'idea quoted in a title');
@@ -168,6 +187,8 @@ export class MarkedDay {
       { table: '1', after: 0, sheets: [{ what }, { what: 'Tests', lead }] },
     ]);
     await this.#hold(poll('projects', { options, decides: true, role: 'projects' }), [{ choice: 'b' }]);
+    await this.#register({ changes: changesOf({ subject: 'project/tables/1/1-1' }, { included: 'on' }) });
+    await this.#fixPlan();
     const hide = (option, hidden) => this.act('project', { item: 'tables', option, base: 0, set: { hidden } });
     this.#wasPublic(await hide('1-1', true), 'hidden project');
     this.#wasPublic(await hide('1-2', ['lead']), 'hidden answer');
@@ -184,6 +205,30 @@ export class MarkedDay {
       set = Object.fromEntries(fields.map((field) => [field, this.#mark(`plan ${field}`, 'organisers')]));
     set['project/tables/1/1-2:funding/1/amount'] = this.#markNumber('plan amount', 'organisers', '7351942');
     await this.act('plan', { base: entry, set });
+  }
+
+  async #revisePlan() {
+    const text = (kind) => this.#mark(`plan ${kind}`, 'organisers'),
+      number = (kind, digits) => this.#markNumber(`plan ${kind}`, 'organisers', digits),
+      indicator = { subject: 'strategy', indicator: '1' },
+      update = { subject: PROJECT, key: DAY },
+      changes = [
+        ...changesOf(
+          { ...indicator, key: '0' },
+          { target: number('target', '6428173'), target_words: text('target words') },
+        ),
+        ...changesOf({ ...indicator, key: DAY }, { reading: number('reading', '5317264'), note: text('note') }),
+        ...changesOf({ subject: 'strategy', key: DAY }, { narrative: text('narrative') }),
+        ...changesOf({ subject: PROJECT }, { cost: '900' }),
+        ...changesOf(update, {
+          spent: number('spending', '4296351'),
+          news: this.#mark('withdrawn news', 'signed log'),
+        }),
+      ];
+    await this.#register({ changes, from: DAY, reason: text('reason') });
+    await this.#fixPlan();
+    await this.#register({ withdraw: { version: 3 }, reason: text('withdrawal') });
+    this.#wasPublic(await this.#register({ changes: changesOf(update, { news: null }) }), 'withdrawn news');
   }
 
   async #askQuestions() {

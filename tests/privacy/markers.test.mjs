@@ -135,6 +135,25 @@ for (const has_cards of [false, true])
       assert.deepEqual([...leaks], []);
     });
 
+    await t.test('versions and reports lose what was hidden later, and publish nothing private', async () => {
+      const leaks = [];
+      for (const query of ['as=adopted', 'date=2026-06-30', ...day.fixed_plans]) {
+        const is_report = /report|date/.test(query),
+          document = is_report ? 'progress.docx' : 'strategy.docx',
+          answers = [
+            ['register', 'organisers', await get(`register?${query}`)],
+            [document, 'organisers', await get(`${document}?${query}&lang=fr`)],
+            ...(is_report ? [] : [['report.html', 'publishing', await get(`report.html?${query}`)]]),
+            ['plan page', 'room', await world.http('GET', `/plan/CODE?${query}`, {})],
+          ];
+        for (const [name, circle, { status, text }] of answers) {
+          assert.equal(status, 200, `${name}?${query}`);
+          leaks.push(...leaksIn(day, text, circle).map((kind) => `${name}?${query}: ${kind}`));
+        }
+      }
+      assert.deepEqual(leaks, []);
+    });
+
     await t.test('the vote log has receipt codes, except beside numbers and profiles', () => {
       for (const name of ['votes.csv', 'votes.xlsx'])
         assert.deepEqual(

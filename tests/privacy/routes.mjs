@@ -51,6 +51,7 @@ const NEVER_SUCCEED = {
   change_keys: 'would lock the audiences out, and answers {}',
   replace_agenda: 'is refused once someone has joined',
   update_strategy: 'answers only with a receipt; the day runs the same command on a socket',
+  update_register: 'answers only with a receipt; the day runs the same command on a socket',
   update_project: 'needs projects, which the cases for staff do not have, and answers only with a receipt',
 };
 

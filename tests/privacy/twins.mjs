@@ -13,7 +13,7 @@ import { SECRET } from './workshop_day.mjs';
 
 /** These follow the workshop, and are cheap enough to request after every step. */
 const FREQUENT = ['results', 'plan'];
-const FREQUENT_FOR_VIEWERS = ['revealed_results', 'list_projects'];
+const FREQUENT_FOR_VIEWERS = ['revealed_results', 'list_projects', 'get_register'];
 
 /** @param {Audience} audience */
 const isStaff = ({ name }) => name === 'facilitator' || name === 'organiser';

@@ -427,6 +427,11 @@ export class WorkshopDay {
       base: 0,
       set: Object.fromEntries(fields.map((name) => [`strategy:${name}`, this.#text('plan drafts', world, name)])),
     }));
+    await this.#must((world) => {
+      const [value, reason] = ['note', 'reason'].map((name) => this.#text('plan drafts', world, name)),
+        note = { subject: 'strategy', indicator: '1', field: 'note', key: '2020-01', value };
+      return { do: 'register', base: 0, set: { changes: [note], reason } };
+    });
   }
 
   async #editNote() {

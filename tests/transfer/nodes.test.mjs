@@ -6,6 +6,7 @@ import { after, before, test } from 'node:test';
 import { entriesOf } from '../kill/ledger.mjs';
 import { Databases, tool } from '../nodes/databases.mjs';
 import { startNodes, stopNodes } from '../nodes/nodes.mjs';
+import { changesOf, FIRST_DAY, plannedDay, projectsOf, readRegister, record } from '../plan/register.mjs';
 import { agendaOf, vote } from '../releases/client.mjs';
 import { connect, Facilitator } from '../support/client.mjs';
 import { admin, create } from '../support/http.mjs';
@@ -46,6 +47,28 @@ test('a workshop goes from SQLite to PostgreSQL and back, twice', async (t) => {
   assert.equal((await sample.verified(halls[0], '--key', await sample.logKeyOf(halls[0]))).verdict, 'sound');
   await desk.act('hide', { item: 'priorities' });
   assert.equal((await open(nodes[2].ready, await save(ready, code))).error.reason, 'file-diverged');
+});
+
+test('a plan’s history continues in PostgreSQL, is the same at every node, and comes back', async (t) => {
+  const { running: office } = await plannedDay(t),
+    subject = projectsOf(await readRegister(office))[0].id,
+    setCost = (at, cost) =>
+      record(at, { changes: changesOf({ subject }, { cost }), from: FIRST_DAY, reason: 'Sample' });
+  await record(office, { approve: { number: 1, body: 'Sample board', date: FIRST_DAY } });
+  await setCost(office, '410000');
+  assert.equal((await open(nodes[0].ready, await save(office.ready, office.code))).outcome, 'added');
+  const halls = await Promise.all(nodes.map((node) => workshopAt(node.ready, office.code)));
+  await record(halls[1], { issue: { number: 1, from: FIRST_DAY, to: FIRST_DAY } });
+  await setCost(halls[2], '420000');
+  const { ready } = await emptyServer(t);
+  await open(ready, await save(nodes[0].ready, office.code));
+  const plansAt = (at) => Promise.all(['version=1', 'report=1', ''].map((query) => readRegister(at, query))),
+    returned = await plansAt(await workshopAt(ready, office.code));
+  assert.deepEqual(
+    returned.map(({ totals }) => totals.cost.upto),
+    ['520000', '530000', '540000'],
+  );
+  for (const hall of halls) assert.deepEqual(await plansAt(hall), returned);
 });
 
 test('a workshop is deleted at every node while another one votes, and its code stays used', async () => {
