@@ -119,7 +119,7 @@ bench() {
         SAWT_LIBRARY=${SAWT_LIBRARY:-no} build release sawt generate_workshops
         exec node tests/bench/vote_log.mjs "${@:2}"
     fi
-    if [[ ${1:-} =~ ^(audience|import|strategy|traffic)$ ]]; then
+    if [[ ${1:-} =~ ^(audience|history|import|strategy|traffic)$ ]]; then
         SAWT_LIBRARY=${SAWT_LIBRARY:-no} build release sawt
         exec node "tests/bench/$1.mjs" "${@:2}"
     fi
