@@ -61,7 +61,7 @@ async function wordOf(workshop, route) {
 
 /** Each figure is in a line or table row with what it is about. @param {RandomHistory} history @param {string} word */
 function assertPrinted(history, word, { projects, indicators, cost, approved_cost, spent }, has_progress) {
-  const lines = word.split('\n');
+  const lines = word.match(/^\|[^]*?\|$|^.+$/gm); // a cell may have line breaks
   function assertLine(about, ...values) {
     const figures = values
         .filter(Boolean)

@@ -15,7 +15,7 @@ const LONG_CASES = {
   'documents/stored': /release_0\.[2-5]\.0/,
   'plan/shared_sheet': /seed [23]/,
   'plan/register_history': /seed \d*[12]\)/,
-  'plan/register_limits': /^100,000/,
+  'plan/register_limits': /^(100,000|the numbers of)/,
   'plan/one_value': /seed \d*[12]\)/,
   'plan/vote_log_recount': /equal votes/,
   'plan/templates': / a tie/,
