@@ -23,7 +23,7 @@ list(JOIN basic_tests | basic_pattern)
 
 # What some tests need besides the build requirements, as PATTERN:TOOLS. Without a tool, run_test.sh reports a skip that names it.
 set(test_tools "nodes_.*:postgresql" "nodes_operator:openssl nginx haproxy" "online|online_tunnel:ip openssl" "online_tunnel:ssh sshd caddy pebble"
-  plan_schemas:xmllint docs_catalogues:translate-toolkit "docs_schema|plan_register_.*:ajv" counting_quartiles:python3 check_library:record.wasm)
+  plan_schemas:xmllint docs_catalogues:translate-toolkit "docs_schema|plan_register_.*|workspaces_reviews:ajv" counting_quartiles:python3 check_library:record.wasm)
 
 # Every test runs through run_test.sh, which fails it on a sanitizer report or an unexpected skip, and fills in the
 # placeholders {seed} and {SHORT/FULL}. Overriding the command means that no test can be added without it.

@@ -201,6 +201,18 @@ struct previous_ranking {
     bool empty() const { return lines.empty(); }
 };
 
+// The plan that a workshop reviews.
+struct reviewed_plan {
+    std::string code{};  // of its workshop; "" if this is no review
+    std::uint32_t version = 0;
+    std::string check{};  // of that version
+
+    // Ids in that plan's register: of projects by the motion on each, and of objectives by working group.
+    std::map<std::string, std::string> projects{}, objectives{};
+
+    friend bool operator==(const reviewed_plan&, const reviewed_plan&) = default;
+};
+
 struct agenda {
     local_text title;
     std::vector<std::string> languages;
@@ -216,6 +228,7 @@ struct agenda {
     text_translations translations{};
     previous_ranking previous{};
     std::uint64_t head_count = 0;  // the people present, as the organiser counted them; 0 if nobody did
+    reviewed_plan review_of{};
 
     bool has_group(std::string_view id) const;
 };

@@ -195,6 +195,7 @@ struct act {
     bool changes_meaning = false;          // amend: it is more than a spelling correction, says the facilitator
     bool with_cards = false;               // hands: limited by the voting cards that are present
     answer_limits limits{};                // limit
+    bool is_from_review = false;  // register: the server has read the decision in the review's log. It is not logged
 
     // A participant's question or upvote, as opposed to a command that steers the workshop.
     bool is_from_voter() const { return what == deed::ask || what == deed::upvote; }

@@ -38,7 +38,7 @@ struct plan_budget {
     rational allocated;
 };
 
-enum class project_origin : std::uint8_t { working_group, budget_vote, organisers };
+enum class project_origin : std::uint8_t { working_group, budget_vote, organisers, review };
 
 // What the approved version says about a project.
 struct approved_project {
@@ -96,6 +96,10 @@ struct plan_project {
     std::set<std::string> changed_answers{};
     std::optional<cost_band> room_cost{};
     std::string room_by{};
+
+    // The accepted decision of a review that put it in the plan. It is then not `is_taken_up`. `is_chosen` and `votes`
+    // are still those of the first workshop.
+    std::optional<review_decision> selected_by{};
 
     std::set<std::string> hidden_answers{};
     std::optional<approved_project> approved{};  // if it is in the approved version, and not as dropped
@@ -187,7 +191,8 @@ struct plan_vision {
 // requests and needs nothing.
 struct funding_status {
     rational committed{}, requested{}, surplus{};
-    cost_band needed{};  // without an upper bound if a cost has none, or is unknown
+    cost_band needed{};      // without an upper bound if a cost has none, or is unknown
+    rational unrequested{};  // the least that is needed and has not been requested
 };
 
 struct plan_totals {
@@ -197,8 +202,10 @@ struct plan_totals {
     rational spent_on_dropped{};               // the part of it whose projects are not in `cost`
     funding_status funding{};
     std::size_t projects = 0, uncosted = 0, done = 0, overdue = 0;  // active ones
+    std::size_t not_started = 0, in_progress = 0;
     // Indicators with a target that is due. Once there is a version, these count its targets, not revised or new ones.
     std::size_t targets_due = 0, targets_met = 0;
+    std::size_t first_targets_due = 0, first_targets_met = 0;  // those of the first version, if there is a later one
 };
 
 // One side of a difference. It is empty if there was no value.
@@ -217,8 +224,9 @@ struct plan_figure {
 // A change that led to a difference.
 struct plan_cause {
     entry_number entry = 0;
-    std::string from{};    // the day from which it applies
-    std::string reason{};  // "" if none was given, or the reader may not see it
+    std::string from{};                         // the day from which it applies
+    std::string reason{};                       // "" if none was given, or the reader may not see it
+    std::optional<review_decision> decision{};  // if it is an accepted decision of a review
 };
 
 // A revision since the approval, or a correction to the figures of the previous report.
@@ -250,12 +258,21 @@ struct plan_difference {
     local_text indicator_name{};
     plan_figure before{}, after{};
     bool is_by_room = false;           // it follows from a vote or group work, not from the organisers
-    std::vector<plan_cause> causes{};  // oldest first; empty if it is by the room
+    std::vector<plan_cause> causes{};  // oldest first; empty if it is by this workshop's own votes
+    bool is_confidential = false;      // a baseline that is withheld from the public
 };
 
 // With hyphens, as in "project-added".
 std::string_view to_text(plan_difference::kind is);
 std::string_view to_text(project_origin origin);
+
+// What a version promised.
+struct version_summary {
+    approved_version version{};
+    std::optional<cost_band> cost{};
+    std::size_t projects = 0;
+    std::vector<plan_difference> revisions{};  // since the one before it
+};
 
 // A progress report, issued or not.
 struct plan_period {
@@ -312,6 +329,9 @@ struct strategy_plan {
     bool is_version = false;
     std::vector<plan_difference> revisions{};  // since `version`. Of a version itself: since the one before it
     std::optional<plan_period> period{};       // if a day or a report was asked for
+    std::vector<review_decision> decisions{};  // of all reviews so far, accepted or declined, oldest first
+    std::vector<version_summary>
+        versions{};  // `version` and those that led to it, oldest first; empty if it is the first
 };
 
 // Which plan plan_at gives. The default is the current one with everything that was recorded.
@@ -329,6 +349,17 @@ struct plan_query {
 // A version has no progress, except that its dropped projects have that status. Text that has been hidden since is
 // replaced with "[…]", and translations that have been added since are included.
 strategy_plan plan_at(const workshop& of, const plan_query& query);
+
+// The totals of every version and report, in order of number. This is quicker than asking plan_at for each.
+struct issued_totals {
+    std::string money;
+    plan_totals totals;  // without the counts of the first version's targets
+    bool is_version = false;
+};
+struct issued_plans {
+    std::vector<issued_totals> versions, reports;
+};
+issued_plans totals_of_issued_plans(const workshop& of);
 
 // The first version that was not withdrawn. Without one, it is the current plan without progress.
 plan_query adopted_plan_query(const workshop& of);
@@ -351,6 +382,9 @@ strategy_plan with_content(strategy_plan plan, const plan_fields& fields);
 
 funding_status funding_of(const plan_project& project);
 funding_status funding_of(const strategy_plan& plan);  // of the planned projects together
+
+// The objective's part of the plan's cost, spending, funding and projects. It counts no targets and nothing as overdue.
+plan_totals subtotals_of(const plan_objective& objective);
 
 // These two are kept for programs written for 0.6. They cannot undo later edits; plan_at can.
 // Without readings after this month, and without the status, news and spending that were recorded from `end` on.

@@ -2,6 +2,8 @@
 // content again. Pure values; safe on any thread.
 #pragma once
 
+#include <sawt/projects.hpp>
+#include <sawt/rational.hpp>
 #include <sawt/text.hpp>
 
 #include <cstdint>
@@ -38,6 +40,35 @@ struct approved_version : plan_issue {
 
 struct issued_report : plan_issue {
     std::string from{}, to{};  // the first and last day of its period
+};
+
+// For a running project, a waiting one and a new one.
+enum class review_outcome : std::uint8_t { continues, stops, starts, waits, joins };
+
+std::string_view to_text(review_outcome outcome);
+
+// What a review's vote decided about one project, and what the organisers did with that.
+struct review_decision {
+    std::string review{}, item{}, check{};  // the review's join code, and the id and check code of its vote
+    std::string date{};                     // on which the vote closed
+    std::uint64_t votes = 0, ballots = 0;   // for going ahead, and counted; both 0 if they would not explain the result
+    std::string subject{};
+    bool goes_ahead = false;
+
+    // Of a new project. `answers` has no cost.
+    std::string objective{};
+    project_answers answers{};
+    std::optional<rational> cost_above{}, cost_upto{};
+
+    // Set when it is recorded in the plan.
+    bool is_accepted = false;
+    std::string reason{};  // for declining it
+    entry_number entry = 0;
+    review_outcome outcome = review_outcome::continues;
+
+    // Of the project, in strategy_plan::decisions.
+    std::string number{};
+    local_text title{};
 };
 
 }  // namespace sawt

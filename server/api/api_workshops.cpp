@@ -36,6 +36,7 @@ nlohmann::json listed_workshop(const room_host& host, const workspaces::access_l
     if (!metadata->planned.empty()) one["planned"] = metadata->planned;
     if (named.activity.has_group_work) one["group_work"] = true;
     if (named.activity.held_at != 0) one["held"] = named.activity.held_at * 1000;
+    if (!named.review_of.empty() && !is_viewer) one["review_of"] = named.review_of;
     if (!named.rehearsal_of.empty()) one["rehearsal_of"] = named.rehearsal_of;
     return one;
 }

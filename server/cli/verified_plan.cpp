@@ -1,7 +1,6 @@
 #include "server/cli/verified_plan.hpp"
 
 #include "server/cli/terminal.hpp"
-#include "server/disclosure/rules.hpp"
 #include "server/export/content/strategy_parts.hpp"
 
 #include <nlohmann/json.hpp>
@@ -10,11 +9,7 @@ namespace sawt::cli {
 
 namespace {
 
-strategy_plan audited_plan(const workshop& state, const plan_query& query) {
-    return disclosure::exported_plan(state, disclosure::audience::organiser, query);
-}
-
-void print_plan_issue(std::ostream& to, const plan_issue& issue, const strategy_plan& plan, entry_number proven) {
+void print_plan_issue(std::ostream& to, const plan_issue& issue, const issued_totals& plan, entry_number proven) {
     const exporting::voice in("en", {}, false);
     const plan_totals& totals = plan.totals;
     const std::string money = one_line(plan.money);
@@ -34,7 +29,7 @@ void print_plan_issue(std::ostream& to, const plan_issue& issue, const strategy_
            << ", which has this number and date.\n";
 }
 
-nlohmann::json plan_issue_json(const plan_issue& issue, const strategy_plan& plan, entry_number proven) {
+nlohmann::json plan_issue_json(const plan_issue& issue, const issued_totals& plan, entry_number proven) {
     using nlohmann::json;
     const auto amount = [](const std::optional<rational>& value) {
         return value ? json(sawt::written(to_decimal(*value), number_style{"", ".", ""})) : json();
@@ -55,27 +50,29 @@ nlohmann::json plan_issue_json(const plan_issue& issue, const strategy_plan& pla
 
 void print_plan_issues(std::ostream& to, const workshop& state, entry_number proven) {
     if (state.plan_versions().empty() && state.plan_reports().empty()) return;
+    const issued_plans issued = totals_of_issued_plans(state);
     to << "\nVersions and reports of the plan:\n";
     for (const approved_version& one : state.plan_versions()) {
         to << "  Version " << one.number << ", approved on " << one.date << " by " << one_line(one.body) << "\n";
-        print_plan_issue(to, one, audited_plan(state, {.version = one.number}), proven);
+        print_plan_issue(to, one, issued.versions[one.number - 1], proven);
     }
     for (const issued_report& one : state.plan_reports()) {
         to << "  Progress report " << one.number << ", " << (one.from.empty() ? "up" : one.from) << " to " << one.to
            << "\n";
-        print_plan_issue(to, one, audited_plan(state, {.report = one.number}), proven);
+        print_plan_issue(to, one, issued.reports[one.number - 1], proven);
     }
 }
 
 void add_plan_issues(nlohmann::json& to, const workshop& state, entry_number proven) {
+    const issued_plans issued = totals_of_issued_plans(state);
     for (const approved_version& one : state.plan_versions()) {
-        nlohmann::json listed = plan_issue_json(one, audited_plan(state, {.version = one.number}), proven);
+        nlohmann::json listed = plan_issue_json(one, issued.versions[one.number - 1], proven);
         listed["body"] = one.body;
         listed["date"] = one.date;
         to["plan_versions"].push_back(std::move(listed));
     }
     for (const issued_report& one : state.plan_reports()) {
-        nlohmann::json listed = plan_issue_json(one, audited_plan(state, {.report = one.number}), proven);
+        nlohmann::json listed = plan_issue_json(one, issued.reports[one.number - 1], proven);
         listed["from"] = one.from;
         listed["to"] = one.to;
         to["plan_reports"].push_back(std::move(listed));

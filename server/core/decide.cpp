@@ -175,7 +175,8 @@ decision decide(const workshop& state, const actor& who, const act_request& aske
     if (done.what == deed::add) done.body = with_ids(state, done.body, "", random);
     if (done.what == deed::replace) done.body = with_ids(state, done.body, done.item, random);
     if (done.what == deed::reset) done.body = items_after_reset(state, random);
-    if (auto why = done.what == deed::plan_register ? planning::check_register_dates(done, now) : std::nullopt) return *std::move(why);
+    if (auto why = done.what == deed::plan_register ? planning::check_register_on_arrival(done, now) : std::nullopt)
+        return *std::move(why);
     if (auto why = disclosure::check_command(state, done)) return *std::move(why);
     return if_lawful(state, std::move(done));
 }

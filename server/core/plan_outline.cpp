@@ -50,7 +50,8 @@ std::vector<std::string> concerns_about(const std::vector<option_reasons>& all, 
     constexpr std::size_t concerns_max = 5;
     std::vector<std::string> concerns;
     if (const auto about = std::ranges::find(all, option, &option_reasons::option); about != all.end())
-        for (std::size_t i = 0; i < std::min(about->against.size(), concerns_max); ++i) concerns.push_back(about->against[i].text);
+        for (std::size_t i = 0; i < std::min(about->against.size(), concerns_max); ++i)
+            concerns.push_back(about->against[i].text);
     return concerns;
 }
 

@@ -54,12 +54,14 @@ json projected_plan(const visible_workshop& of) {
         planning::for_each_project(plan, [&](plan_project& one) {
             for (const auto& [field, member] : planning::text_answers)
                 for (const auto& [language, text] : of.with_translations(planning::answer_text(one, field)).by_language)
-                    if (!language.empty()) one.translations[std::string(planning::rule_of(field).name)][language] = text;
+                    if (!language.empty())
+                        one.translations[std::string(planning::rule_of(field).name)][language] = text;
         });
         return to_json(plan, false);
     };
     json view = view_of({});
-    if (const stage_look* look = of.projector().look; look != nullptr && look->face == "adopted") view["adopted"] = view_of(of.adopted_query());
+    if (const stage_look* look = of.projector().look; look != nullptr && look->face == "adopted")
+        view["adopted"] = view_of(of.adopted_query());
     return view;
 }
 

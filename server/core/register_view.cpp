@@ -3,6 +3,7 @@
 #include "server/core/plan_outline.hpp"
 #include "server/record/plan/dates.hpp"
 #include "server/record/plan/project_list.hpp"
+#include "server/record/plan/reviews.hpp"
 #include "server/record/plan/room_plans.hpp"
 
 #include <nlohmann/json.hpp>
@@ -22,12 +23,14 @@ public:
     json write(const std::string& today) const {
         json all{{"money", plan_.money}, {"strategy", view(plan_.added)}, {"objectives", objectives()}};
         all["content"] = content_digest(all);
-        all.update({{"entry", of_.last_entry()}, {"plan_entry", plan_.entry}, {"today", today}, {"languages", of_.heading().languages},
-            {"totals", view(plan_.totals)}, {"version", view(plan_.version)}, {"revisions", view(plan_.revisions)},
-            {"period", view(plan_.period)}, {"versions", view(all_.versions)}, {"reports", view(all_.reports)}, {"detached", detached()}});
+        all.update({{"entry", of_.last_entry()}, {"plan_entry", plan_.entry}, {"today", today},
+            {"languages", of_.heading().languages}, {"totals", view(plan_.totals)}, {"version", view(plan_.version)},
+            {"revisions", view(plan_.revisions)}, {"period", view(plan_.period)}, {"versions", view(all_.versions)},
+            {"reports", view(all_.reports)}, {"detached", detached()}, {"decisions", view(plan_.decisions)}});
         all["limits"] = {{"line", plan_line_max}, {"sentence", plan_sentence_max}, {"text", plan_text_max},
-            {"paragraph", plan_paragraph_max}, {"news", planning::news_max}, {"rows", plan_rows_max}, {"targets", planning::targets_max},
-            {"dates", planning::dates_max}, {"projects", planning::added_projects_max}, {"changes", planning::command_changes_max}};
+            {"paragraph", plan_paragraph_max}, {"news", planning::news_max}, {"rows", plan_rows_max},
+            {"targets", planning::targets_max}, {"dates", planning::dates_max},
+            {"projects", planning::added_projects_max}, {"changes", planning::command_changes_max}};
         prune(all, {});
         all["fields"] = fields();
         return all;
@@ -46,15 +49,20 @@ private:
     }
 
     std::string content_digest(json content) const {
-        prune(content, {"readings", "latest", "assessment", "in_version", "approved", "status", "overdue", "spent", "overspent",
-            "updates", "concerns", "published"});
-        planning::for_each_project(plan_, [&](const plan_project& one) { content["active"].push_back(one.is_active()); });
-        content.update({{"people", plan_.attendance.people}, {"chapters", plan_.added.chapters}, {"slides", plan_.added.slides}});
+        prune(content,
+            {"readings", "latest", "assessment", "in_version", "approved", "status", "overdue", "spent", "overspent",
+                "updates", "concerns", "published"});
+        planning::for_each_project(
+            plan_, [&](const plan_project& one) { content["active"].push_back(one.is_active()); });
+        content.update(
+            {{"people", plan_.attendance.people}, {"chapters", plan_.added.chapters}, {"slides", plan_.added.slides}});
         return short_code(sha256(content.dump()));
     }
 
     static json unless_empty(const std::string& text) { return text.empty() ? json() : json(text); }
-    template <class Enum> static json named(const std::optional<Enum>& value) { return value ? json(to_text(*value)) : json(); }
+    template <class Enum> static json named(const std::optional<Enum>& value) {
+        return value ? json(to_text(*value)) : json();
+    }
     static json flag(const std::optional<bool>& value) { return value.has_value() ? json(*value) : json(); }
 
     template <class Value> json view(const std::optional<Value>& value) const { return value ? view(*value) : json(); }
@@ -86,8 +94,9 @@ private:
     }
 
     json view(const indicator_record& one) const {
-        return {{"date", one.date}, {"value", view(one.value)}, {"women", view(one.women)}, {"reached", flag(one.is_reached)},
-            {"note", one.note}, {"before_baseline", one.is_before_baseline}, {"fallen", one.has_fallen}};
+        return {{"date", one.date}, {"value", view(one.value)}, {"women", view(one.women)},
+            {"reached", flag(one.is_reached)}, {"note", one.note}, {"before_baseline", one.is_before_baseline},
+            {"fallen", one.has_fallen}};
     }
 
     json view(const indicator_assessment& one) const {
@@ -97,15 +106,16 @@ private:
 
     json view(const approved_indicator& one) const {
         return {{"unit", one.unit}, {"bound", to_text(one.bound)}, {"baseline", view(one.baseline)},
-            {"baseline_words", one.baseline_words}, {"targets", view(one.targets)}, {"assessment", view(one.assessment)}};
+            {"baseline_words", one.baseline_words}, {"targets", view(one.targets)},
+            {"assessment", view(one.assessment)}};
     }
 
     json view(const plan_indicator& one) const {
         return {{"id", one.id}, {"name", translated(one.name)}, {"unit", translated(one.unit)}, {"source", one.source},
             {"kind", to_text(one.kind)}, {"bound", to_text(one.bound)}, {"baseline", view(one.baseline)},
-            {"baseline_words", one.baseline_words}, {"baseline_date", one.baseline_date}, {"targets", view(one.targets)},
-            {"readings", view(one.records)}, {"latest", view(one.latest)}, {"assessment", view(one.assessment)},
-            {"in_version", one.is_approved}, {"approved", view(one.approved)}};
+            {"baseline_words", one.baseline_words}, {"baseline_date", one.baseline_date},
+            {"targets", view(one.targets)}, {"readings", view(one.records)}, {"latest", view(one.latest)},
+            {"assessment", view(one.assessment)}, {"in_version", one.is_approved}, {"approved", view(one.approved)}};
     }
 
     static json view(const funding_source& one) {
@@ -113,7 +123,8 @@ private:
     }
 
     json view(const funding_status& one) const {
-        return {{"committed", view(one.committed)}, {"requested", view(one.requested)}, {"surplus", view(one.surplus)}, {"needed", view(one.needed)}};
+        return {{"committed", view(one.committed)}, {"requested", view(one.requested)}, {"surplus", view(one.surplus)},
+            {"needed", view(one.needed)}};
     }
 
     json view(const project_update& one) const {
@@ -124,22 +135,27 @@ private:
     json view(const approved_project& one) const { return {{"by", one.by}, {"cost", view(one.cost)}}; }
 
     json with_details(const plan_details& details, json subject) const {
-        subject.update({{"description", details.description}, {"risks", details.risks}, {"indicators", view(details.indicators)}});
+        subject.update(
+            {{"description", details.description}, {"risks", details.risks}, {"indicators", view(details.indicators)}});
         return subject;
     }
 
     json view(const plan_project& one) const {
-        json project = with_details(one.details, {{"id", one.subject}, {"number", one.number}, {"origin", to_text(one.origin)},
-            {"planned", one.is_planned}, {"taken_up", one.is_taken_up}, {"dropped_by_room", one.is_dropped_by_room}, {"by", one.by},
-            {"start", one.details.start}, {"cost", view(one.cost)}, {"changed", one.changed_answers}, {"hidden", one.hidden_answers},
-            {"room", view(approved_project{one.room_cost, one.room_by})}, {"approved", view(one.approved)},
-            {"status", to_text(one.status())}, {"overdue", one.is_planned && is_overdue(one, plan_.today)},
-            {"spent", one.spent ? json(std::to_string(*one.spent)) : json()}, {"overspent", one.is_overspent()},
-            {"updates", view(one.timeline)}, {"sources", view(one.details.funding)}, {"funding", view(funding_of(one))}});
+        json project = with_details(one.details,
+            {{"id", one.subject}, {"number", one.number}, {"origin", to_text(one.origin)}, {"planned", one.is_planned},
+                {"taken_up", one.is_taken_up}, {"selected_by", view(one.selected_by)},
+                {"dropped_by_room", one.is_dropped_by_room}, {"by", one.by}, {"start", one.details.start},
+                {"cost", view(one.cost)}, {"changed", one.changed_answers}, {"hidden", one.hidden_answers},
+                {"room", view(approved_project{one.room_cost, one.room_by})}, {"approved", view(one.approved)},
+                {"status", to_text(one.status())}, {"overdue", one.is_planned && is_overdue(one, plan_.today)},
+                {"spent", one.spent ? json(std::to_string(*one.spent)) : json()}, {"overspent", one.is_overspent()},
+                {"updates", view(one.timeline)}, {"sources", view(one.details.funding)},
+                {"funding", view(funding_of(one))}});
         for (const auto& [field, member] : planning::text_answers) {
             const std::string asked(planning::rule_of(field).name);
             project[asked] = view(planning::answer_text(one, field));
-            if (one.changed_answers.contains(asked) && one.original.contains(asked)) project["room"][asked] = one.original.at(asked);
+            if (one.changed_answers.contains(asked) && one.original.contains(asked))
+                project["room"][asked] = one.original.at(asked);
         }
         for (std::size_t i = 0; i < one.details.indicators.size(); ++i)
             if (one.details.indicators[i].id == first_indicator_id && one.details.indicators[i].name.empty())
@@ -154,25 +170,27 @@ private:
         for (std::size_t index = 0; index < plan_.objectives.size(); ++index) {
             const plan_objective& one = plan_.objectives[index];
             if (!one.annulled.empty()) continue;
-            list.push_back(with_details(one.details, {{"id", content_target(one)}, {"number", std::to_string(index + 1)},
-                {"text", view(one.text)}, {"item", one.item}, {"people", one.people}, {"ballots", one.ballots},
-                {"concerns", concerns_about(reasons[one.item], one.option)}, {"dropped_by_room", one.is_dropped_by_room},
-                {"projects", view(one.projects)}}));
+            list.push_back(with_details(one.details,
+                {{"id", content_target(one)}, {"number", std::to_string(index + 1)}, {"text", view(one.text)},
+                    {"item", one.item}, {"people", one.people}, {"ballots", one.ballots},
+                    {"concerns", concerns_about(reasons[one.item], one.option)},
+                    {"dropped_by_room", one.is_dropped_by_room}, {"projects", view(one.projects)}}));
         }
         return list;
     }
 
     json view(const strategy_details& one) const {
-        return with_details(one.goal, {{"id", planning::strategy_subject}, {"voted_vision", plan_.vision ? view(plan_.vision->text) : json()},
-            {"vision", one.vision}, {"background", one.background}, {"governance", one.governance}, {"start", one.start},
-            {"end", one.end}, {"published", one.is_published}});
+        return with_details(one.goal,
+            {{"id", planning::strategy_subject}, {"voted_vision", plan_.vision ? view(plan_.vision->text) : json()},
+                {"vision", one.vision}, {"background", one.background}, {"governance", one.governance},
+                {"start", one.start}, {"end", one.end}, {"published", one.is_published}});
     }
 
     json view(const plan_totals& one) const {
         return {{"cost", view(one.cost)}, {"approved_cost", view(one.approved_cost)}, {"spent", view(one.spent)},
-            {"spent_on_dropped", view(one.spent_on_dropped)}, {"funding", view(one.funding)}, {"projects", one.projects},
-            {"uncosted", one.uncosted}, {"done", one.done}, {"overdue", one.overdue}, {"targets_due", one.targets_due},
-            {"targets_met", one.targets_met}};
+            {"spent_on_dropped", view(one.spent_on_dropped)}, {"funding", view(one.funding)},
+            {"projects", one.projects}, {"uncosted", one.uncosted}, {"done", one.done}, {"overdue", one.overdue},
+            {"targets_due", one.targets_due}, {"targets_met", one.targets_met}};
     }
 
     json view(const plan_figure& one) const {
@@ -181,16 +199,25 @@ private:
             {"kind", named(one.kind)}, {"status", named(one.status)}, {"reached", flag(one.is_reached)}};
     }
 
-    static json view(const plan_cause& one) { return {{"entry", one.entry}, {"from", one.from}, {"reason", one.reason}}; }
+    static json view(const review_decision& one) {
+        return {{"decision", planning::decision_json(one)}, {"outcome", to_text(one.outcome)},
+            {"accepted", one.is_accepted}, {"reason", one.reason}, {"entry", one.entry}};
+    }
+
+    json view(const plan_cause& one) const {
+        return {{"entry", one.entry}, {"from", one.from}, {"reason", one.reason}, {"review", view(one.decision)}};
+    }
 
     json view(const plan_difference& one) const {
         return {{"is", to_text(one.is)}, {"subject", one.subject}, {"number", one.number}, {"title", view(one.title)},
-            {"indicator", unless_empty(one.indicator)}, {"indicator_name", one.indicator.empty() ? json() : view(one.indicator_name)},
-            {"before", view(one.before)}, {"after", view(one.after)}, {"by_room", one.is_by_room}, {"causes", view(one.causes)}};
+            {"indicator", unless_empty(one.indicator)},
+            {"indicator_name", one.indicator.empty() ? json() : view(one.indicator_name)}, {"before", view(one.before)},
+            {"after", view(one.after)}, {"by_room", one.is_by_room}, {"causes", view(one.causes)}};
     }
 
     static json with_issue(const plan_issue& one, json own) {
-        own.update({{"number", one.number}, {"entry", one.entry}, {"check", one.check}, {"recorded", one.recorded_at * 1000}});
+        own.update(
+            {{"number", one.number}, {"entry", one.entry}, {"check", one.check}, {"recorded", one.recorded_at * 1000}});
         if (one.withdrawn) own["withdrawn"] = {{"at", one.withdrawn->at * 1000}, {"reason", one.withdrawn->reason}};
         return own;
     }
@@ -221,8 +248,9 @@ private:
         json list = json::array();
         if (!is_staff(of_.reader())) return list;
         planning::for_each_field(all_, [&](const planning::field_address& address, const plan_change& change) {
-            json field{{"subject", address.subject}, {"field", planning::rule_of(address.field).name}, {"entry", change.source->entry},
-                {"key", unless_empty(address.key)}, {"indicator", unless_empty(address.indicator)}, {"funding", unless_empty(address.funding)}};
+            json field{{"subject", address.subject}, {"field", planning::rule_of(address.field).name},
+                {"entry", change.source->entry}, {"key", unless_empty(address.key)},
+                {"indicator", unless_empty(address.indicator)}, {"funding", unless_empty(address.funding)}};
             prune(field, {});
             field["value"] = planning::is_cleared(change.value) ? json() : json(planning::value_text(change.value));
             list.push_back(std::move(field));
@@ -238,15 +266,19 @@ private:
 
 }  // namespace
 
-std::optional<std::string> register_view(const disclosure::visible_workshop& of, plan_query query, const std::string& recorded_by) {
+std::optional<std::string> register_view(
+    const disclosure::visible_workshop& of, plan_query query, const std::string& recorded_by) {
     const plan_register& all = of.plan_history();
     if (!recorded_by.empty()) {
-        query.entry = planning::entry_before(all, planning::start_of_day(recorded_by, query.utc_offset) + planning::day_seconds);
+        query.entry =
+            planning::entry_before(all, planning::start_of_day(recorded_by, query.utc_offset) + planning::day_seconds);
         if (query.entry == 0) return std::nullopt;
     }
-    if (query.version > all.versions.size() || query.report > all.reports.size() || query.entry > of.last_entry()) return std::nullopt;
+    if (query.version > all.versions.size() || query.report > all.reports.size() || query.entry > of.last_entry())
+        return std::nullopt;
     // A viewer reads what was approved and reported, but not earlier drafts.
-    if (query.entry != 0 && (!is_staff(of.reader()) || planning::run_at_entry(all, query.entry) == nullptr)) return std::nullopt;
+    if (query.entry != 0 && (!is_staff(of.reader()) || planning::run_at_entry(all, query.entry) == nullptr))
+        return std::nullopt;
     return register_writer(of, query).write(query.today).dump();
 }
 

@@ -9,6 +9,7 @@
 namespace sawt::core {
 
 // Nothing if there is no such plan. A day in `recorded_by` chooses the query's entry.
-std::optional<std::string> register_view(const disclosure::visible_workshop& of, plan_query query, const std::string& recorded_by);
+std::optional<std::string> register_view(
+    const disclosure::visible_workshop& of, plan_query query, const std::string& recorded_by);
 
 }  // namespace sawt::core

@@ -290,6 +290,7 @@ json head_view(const visible_workshop& of) {
     if (json locales = locales_json(head.languages); !locales.empty()) view["locales"] = std::move(locales);
     if (head.is_rehearsal) view["rehearsal"] = true;
     if (!head.rehearsal_of.empty()) view["rehearsal_of"] = head.rehearsal_of;
+    if (!head.review_of.empty()) view["review_of"] = head.review_of;
     if (!head.look.empty()) view["branding"] = to_json(head.look);
     if (head.rules.self_paced) view["self_paced"] = true;
     if (head.rules.cards) view["admission"] = "cards";

@@ -58,9 +58,17 @@ bool sees_plan_content(const workshop& state, audience who) {
 }
 
 void remove_unpublished_reasons(strategy_plan& plan) {
-    for (plan_difference& one : plan.revisions)
-        for (plan_cause& cause : one.causes) cause.reason.clear();
+    const auto clear = [](std::vector<plan_difference>& revisions) {
+        for (plan_difference& one : revisions)
+            for (plan_cause& cause : one.causes) cause.reason.clear();
+    };
+    clear(plan.revisions);
+    for (version_summary& one : plan.versions) {
+        clear(one.revisions);
+        if (one.version.withdrawn) one.version.withdrawn->reason.clear();
+    }
     if (plan.version && plan.version->withdrawn) plan.version->withdrawn->reason.clear();
+    for (review_decision& one : plan.decisions) one.reason.clear();
     plan.period.reset();
 }
 

@@ -65,20 +65,26 @@ round_result without_sensitive_sums(const item& vote, round_result shown) {
 void withhold_sensitive_baselines(const workshop& state, strategy_plan& plan, audience reader) {
     const std::vector<rational> totals = sensitive_totals(state);
     const auto is_sensitive = [&](const std::optional<rational>& baseline) {
-        return baseline && std::any_of(totals.begin(), totals.end(), [&](const rational& total) { return is_close_to_total(*baseline, total); });
+        return baseline && std::any_of(totals.begin(), totals.end(), [&](const rational& total) {
+            return is_close_to_total(*baseline, total);
+        });
     };
     planning::for_each_subject(plan, [&](const std::string&, plan_details& details) {
         for (plan_indicator& one : details.indicators) {
-            one.is_baseline_withheld = is_sensitive(one.baseline) || (one.approved && is_sensitive(one.approved->baseline));
+            one.is_baseline_withheld =
+                is_sensitive(one.baseline) || (one.approved && is_sensitive(one.approved->baseline));
             if (one.is_baseline_withheld && !is_staff(reader)) remove_baseline(one);
         }
     });
-    if (is_staff(reader)) return;
-    const auto reveals = [&](const plan_difference& one) {
-        return one.is == plan_difference::kind::baseline && (is_sensitive(one.before.number) || is_sensitive(one.after.number));
+    const auto withhold = [&](std::vector<plan_difference>& changes) {
+        for (plan_difference& one : changes)
+            one.is_confidential = one.is == plan_difference::kind::baseline &&
+                (is_sensitive(one.before.number) || is_sensitive(one.after.number));
+        if (!is_staff(reader)) std::erase_if(changes, [](const plan_difference& one) { return one.is_confidential; });
     };
-    std::erase_if(plan.revisions, reveals);
-    if (plan.period) std::erase_if(plan.period->corrections, reveals);
+    withhold(plan.revisions);
+    for (version_summary& one : plan.versions) withhold(one.revisions);
+    if (plan.period) withhold(plan.period->corrections);
 }
 
 }  // namespace sawt::disclosure

@@ -2,6 +2,7 @@
 
 #include "server/disclosure/rules.hpp"
 #include "server/disclosure/sensitive_sums.hpp"
+#include "server/record/plan/reviews.hpp"
 #include "server/record/results/round_filter.hpp"
 
 #include <algorithm>
@@ -91,6 +92,7 @@ workshop_heading visible_workshop::heading() const {
         heading.originals = &plan.originals;
         heading.translations = &plan.translations;
         heading.head_count = plan.head_count;
+        heading.review_of = plan.review_of.code;
     }
     return heading;
 }
@@ -211,6 +213,10 @@ const plan_register& visible_workshop::plan_history() const {
 }
 
 const plan_fields& visible_workshop::plan_content() const { return plan_history().released_fields; }
+
+std::vector<review_decision> visible_workshop::review_decisions(std::int64_t utc_offset) const {
+    return is_staff(who_) ? planning::decisions_of_review(*state_, utc_offset) : std::vector<review_decision>();
+}
 
 std::vector<option_reasons> visible_workshop::reasons_about(std::string_view vote) const {
     return sawt::reasons_about(*state_, vote, !is_staff(who_));

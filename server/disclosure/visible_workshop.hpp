@@ -11,9 +11,6 @@
 #include <sawt/plan.hpp>
 #include <sawt/participation.hpp>
 
-namespace sawt {
-}
-
 namespace sawt::disclosure {
 
 struct workshop_heading {
@@ -34,6 +31,7 @@ struct workshop_heading {
     const original_languages* originals = nullptr;    // staff only
     const text_translations* translations = nullptr;  // staff only
     std::uint64_t head_count = 0;                     // staff only
+    std::string_view review_of{};                     // the join code of the plan that it reviews; staff only
 };
 
 // The members are those of stage_state.
@@ -146,6 +144,9 @@ public:
     // What the organisers added, published or not. For staff, and for a workspace's viewers, who read as watchers; it
     // must never go to a watch link.
     const plan_fields& plan_content() const;
+
+    // What this review has decided. For staff only.
+    std::vector<review_decision> review_decisions(std::int64_t utc_offset) const;
 
     // The reasons about a vote's options that the reader may see.
     std::vector<option_reasons> reasons_about(std::string_view vote) const;

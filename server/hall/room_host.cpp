@@ -295,7 +295,7 @@ void room_host::note_label() {
 room_host::label room_host::label_of(const workshop& state) {
     const agenda& plan = state.plan();
     return {plan.title, plan.sample, state.is_archived(), plan.rehearsal_of, state.created_at(), activity_of(state),
-        plan.languages};
+        plan.languages, plan.review_of.code};
 }
 
 void room_host::welcome(room::member_id to, core::role as, std::string text) {

@@ -69,6 +69,7 @@ public:
         utc_seconds created_at = 0;
         workshop_activity activity{};
         std::vector<std::string> languages{};
+        std::string review_of{};
         friend bool operator==(const label&, const label&) = default;
     };
     static label label_of(const workshop& state);

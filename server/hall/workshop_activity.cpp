@@ -11,17 +11,20 @@ workshop_activity activity_of(const workshop& state) {
     all.participants = attendance_of(state).people;
     all.has_group_work = !state.plan_history().added_projects.empty();
     const auto makes_projects = [](const item& vote) {
-        return is_by_tables(vote) || std::ranges::any_of(vote.options, [](const option& one) { return !one.objective.empty(); });
+        return is_by_tables(vote) ||
+            std::ranges::any_of(vote.options, [](const option& one) { return !one.objective.empty(); });
     };
     for (const auto& it : state.items())
         for (const vote_round& round : it->rounds) {
             all.has_open_vote = all.has_open_vote || round.status == item_status::open;
             all.has_waiting_vote = all.has_waiting_vote || round.status == item_status::waiting;
-            all.has_group_work = all.has_group_work || (round.status == item_status::closed && makes_projects(it->plan));
+            all.has_group_work =
+                all.has_group_work || (round.status == item_status::closed && makes_projects(it->plan));
             if (!round.has_ballots()) continue;
             if (all.held_at == 0 || round.opened_at < all.held_at) all.held_at = round.opened_at;
             all.last_close_at = std::max(all.last_close_at, round.closed_at);
         }
+    all.has_group_work = all.has_group_work && state.plan().review_of.code.empty();
     return all;
 }
 

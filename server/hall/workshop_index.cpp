@@ -38,6 +38,7 @@ workshop_index read_workshop_index(const std::filesystem::path& folder) {
             row.at("sample").get_to(one.label.sample);
             row.at("archived").get_to(one.label.archived);
             row.at("rehearsal_of").get_to(one.label.rehearsal_of);
+            row.at("review_of").get_to(one.label.review_of);
             row.at("created").get_to(one.label.created_at);
             row.at("participants").get_to(one.label.activity.participants);
             row.at("held").get_to(one.label.activity.held_at);
@@ -61,9 +62,10 @@ void write_workshop_index(const std::filesystem::path& folder, const workshop_in
         nlohmann::json row{{"code", code}, {"last", one.last}, {"agenda", one.agenda_digest},
             {"title", one.label.title.by_language}, {"languages", one.label.languages}, {"sample", one.label.sample},
             {"archived", one.label.archived}, {"rehearsal_of", one.label.rehearsal_of},
-            {"created", one.label.created_at}, {"participants", activity.participants}, {"held", activity.held_at},
-            {"last_close", activity.last_close_at}, {"has_waiting_vote", activity.has_waiting_vote},
-            {"has_group_work", activity.has_group_work}, {"projects", one.projects->staff}};
+            {"review_of", one.label.review_of}, {"created", one.label.created_at},
+            {"participants", activity.participants}, {"held", activity.held_at}, {"last_close", activity.last_close_at},
+            {"has_waiting_vote", activity.has_waiting_vote}, {"has_group_work", activity.has_group_work},
+            {"projects", one.projects->staff}};
         if (one.projects->published != one.projects->staff) row["published_projects"] = one.projects->published;
         lines += row.dump() + "\n";
     }

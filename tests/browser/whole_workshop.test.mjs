@@ -65,10 +65,10 @@ test('every field of an agenda is used by some seed', async () => {
   const fields = [schema, ...parts.map((part) => schema.definitions[part])].flatMap((part) =>
     Object.keys(part.properties),
   );
-  // Sawt sets these itself: in a rehearsal or a copy, in the translation table, in Results, and when a result goes on a ballot.
+  // Sawt sets these itself: in a rehearsal, review or copy, in the translation table, in Results, and when a result goes on a ballot.
   assert.deepEqual(
     fields.filter((field) => !used.includes(`"${field}":`)),
-    ['rehearsal_of', 'translations', 'head_count', 'previous', 'runoff_of', 'based_on', 'from'],
+    ['rehearsal_of', 'translations', 'review_of', 'head_count', 'previous', 'runoff_of', 'based_on', 'from'],
   );
 });
 

@@ -15,7 +15,7 @@ import { StrategyDay } from './strategy_day.mjs';
 const { $defs } = JSON.parse(read('docs/plan-register.schema.json'));
 
 /** Ajv is optional, so it is loaded at the first use. @param {string} name of a definition in the schema */
-function validatorOf(name) {
+export function validatorOf(name) {
   let validate;
   return (value) => {
     validate ??= new (need('ajv'))({ extendRefs: true }).compile({ $defs, $ref: `#/$defs/${name}` });

@@ -108,8 +108,9 @@ export function markupOf(source, page) {
 
 /** A script or a style sheet that can stand in its element. */
 export function inside(text, page) {
-  if (/<\/(script|style)|<!--/i.test(text))
-    throw new Error(`web/${page} holds what would end a script or style element`);
+  const at = text.search(/<\/(script|style)|<!--/i);
+  if (at >= 0)
+    throw new Error(`web/${page} has text that would end a script or style element: ${text.slice(at, at + 80)}`);
   return text;
 }
 

@@ -17,6 +17,7 @@ export const roleOf = ({ role, assumed_role }) => role ?? assumed_role;
 
 /** Whether the workshop has a strategy besides its minutes. @param {import('./store.js').State} state */
 export const hasStrategy = (state) =>
+  !state.workshop?.review_of &&
   itemsInOrder(state).some((item) => roleOf(item) === 'priorities' || item.form?.ballot === 'sheets');
 
 /** Whether a vote that was held has a check code, or there is a strategy. @param {import('./store.js').State} state */

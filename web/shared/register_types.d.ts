@@ -171,7 +171,7 @@ export type Update = {
 export type Project = {
   id: string;
   number: string;
-  origin: 'working-group' | 'budget-vote' | 'organisers';
+  origin: 'working-group' | 'budget-vote' | 'organisers' | 'review';
   /** False while it waits to be taken up. A dropped project stays planned. */
   planned: boolean;
   taken_up: boolean;
@@ -212,6 +212,7 @@ export type Project = {
   description: string;
   risks: string;
   indicators: Array<Indicator>;
+  selected_by?: RecordedDecision;
 };
 
 // prettier-ignore
@@ -289,6 +290,7 @@ export type Difference = {
     entry: number;
     from: Day;
     reason: string;
+    review?: RecordedDecision;
   }>;
 };
 
@@ -374,4 +376,37 @@ export type Register = {
   detached: Array<string>;
   /** Always the latest, whichever plan was asked for. Empty for a viewer. */
   fields: Array<SavedField>;
+  decisions: Array<RecordedDecision>;
+};
+
+/** What a review decided about a project. Only a new project has `answers`. */
+// prettier-ignore
+export type Decision = {
+  review: string;
+  item: string;
+  check: string;
+  date: Day;
+  votes: number;
+  ballots: number;
+  subject: string;
+  goes_ahead: boolean;
+  objective?: string;
+  answers?: Record<string, string>;
+  cost?: Cost;
+};
+
+/** The response to GET …/decisions. */
+// prettier-ignore
+export type Decisions = {
+  decisions: Array<Decision>;
+};
+
+/** A decision that the organisers accepted or declined. */
+// prettier-ignore
+export type RecordedDecision = {
+  decision: Decision;
+  outcome: 'continues' | 'stops' | 'starts' | 'waits' | 'joins';
+  accepted: boolean;
+  reason: string;
+  entry: number;
 };

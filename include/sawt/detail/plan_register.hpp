@@ -58,6 +58,7 @@ struct plan_register {
     std::size_t changes = 0;
     std::vector<approved_version> versions;
     std::vector<issued_report> reports;
+    std::vector<review_decision> decisions;  // in log order
 
     // Earlier runs that somebody may ask for, oldest first, and the current one, whose plan is not stored.
     std::vector<room_plan> room_plans;

@@ -15,8 +15,8 @@ std::vector<indicator_target> read_targets(const register_row& row, const regist
         for (const auto& one : history_of(row, field)) ids.insert(one.first);
     std::multimap<std::string, indicator_target> by_day;
     for (const std::string& id : ids) {
-        const indicator_target one{id, at.text(row, property::target_date, id), at.text(row, property::target_words, id),
-            at.get<rational>(row, property::target, id)};
+        const indicator_target one{id, at.text(row, property::target_date, id),
+            at.text(row, property::target_words, id), at.get<rational>(row, property::target, id)};
         if (one != indicator_target{id}) by_day.emplace(one.date.empty() ? "undated" : last_day_of(one.date), one);
     }
     std::vector<indicator_target> targets;
@@ -37,7 +37,8 @@ std::vector<indicator_record> read_records(const register_row& row, const regist
     for (const property field : {property::reading, property::women, property::reached, property::note})
         for (const auto& [date, changes] : history_of(row, field)) {
             const plan_change* change = at.find(changes);
-            if (!at.covers(date) || change == nullptr || is_cleared(change->value) || change->source->entry < since) continue;
+            if (!at.covers(date) || change == nullptr || is_cleared(change->value) || change->source->entry < since)
+                continue;
             indicator_record& record = by_date[date];
             record.date = date;
             set_record_field(record, field, change->value);
@@ -51,7 +52,8 @@ std::vector<indicator_record> read_records(const register_row& row, const regist
 indicator_kind default_kind(const plan_indicator& one, const register_row& row, const register_reader& at) {
     const property_history& readings = history_of(row, property::reading);
     const bool has_numbers = one.baseline ||
-        std::any_of(one.targets.begin(), one.targets.end(), [](const auto& target) { return target.value.has_value(); }) ||
+        std::any_of(
+            one.targets.begin(), one.targets.end(), [](const auto& target) { return target.value.has_value(); }) ||
         std::any_of(readings.begin(), readings.end(),
             [&](const auto& reading) { return at.get<rational>(row, property::reading, reading.first).has_value(); });
     return has_numbers || one.targets.empty() ? indicator_kind::level : indicator_kind::milestone;
@@ -69,7 +71,7 @@ plan_indicator read_definition(const std::string& id, const register_row& row, c
     }
     const bool falls = one.baseline && one.target && *one.target < *one.baseline;
     one.bound = enum_named(at.text(row, property::bound), target_bound::less_than)
-        .value_or(falls ? target_bound::at_most : target_bound::at_least);
+                    .value_or(falls ? target_bound::at_most : target_bound::at_least);
     one.kind = enum_named(at.text(row, property::kind), indicator_kind::milestone).value_or(default_kind(one, row, at));
     return one;
 }
@@ -77,7 +79,8 @@ plan_indicator read_definition(const std::string& id, const register_row& row, c
 // The command `plan` removes a row by clearing all its fields, which must not change the reports for earlier days.
 register_reader before_later_clearing(const register_row& row, register_reader at) {
     const plan_change* name = at.find(row, property::name);
-    if (name != nullptr && is_cleared(name->value) && !at.applies(*name->source) && !register_reader{at.entry}.exists(row))
+    if (name != nullptr && is_cleared(name->value) && !at.applies(*name->source) &&
+        !register_reader{at.entry}.exists(row))
         at.entry = name->source->entry - 1;
     return at;
 }
@@ -101,12 +104,14 @@ void set_records(plan_indicator& indicator, std::vector<indicator_record> record
     const indicator_record* latest = nullptr;
     for (indicator_record& one : indicator.records) {
         one.is_before_baseline = one.date < indicator.baseline_date.substr(0, one.date.size());
-        one.has_fallen = indicator.kind == indicator_kind::total && one.value && latest != nullptr && one.value < latest->value;
+        one.has_fallen =
+            indicator.kind == indicator_kind::total && one.value && latest != nullptr && one.value < latest->value;
         const bool is_measured = one.is_reached.has_value() || (one.value && !is_milestone);
         const bool was_reached = is_milestone && latest != nullptr && latest->is_reached.value_or(false);
         if (is_measured && !one.is_before_baseline && !was_reached) latest = &one;
         if (!one.value) continue;
-        if (!indicator.readings.empty() && one.date.starts_with(indicator.readings.back().month)) indicator.readings.pop_back();
+        if (!indicator.readings.empty() && one.date.starts_with(indicator.readings.back().month))
+            indicator.readings.pop_back();
         indicator.readings.push_back({one.date.substr(0, 7), *one.value});
     }
     indicator.latest = latest == nullptr ? std::nullopt : std::optional(*latest);
@@ -121,7 +126,8 @@ plan_details read_details(const register_subject& subject, const register_reader
         if (id == first_indicator_id && (one || at.is_on(row, property::removed))) lacks_first = false;
         if (one) details.indicators.push_back(*std::move(one));
     }
-    if (lacks_first) details.indicators.insert(details.indicators.begin(), plan_indicator{std::string(first_indicator_id)});
+    if (lacks_first)
+        details.indicators.insert(details.indicators.begin(), plan_indicator{std::string(first_indicator_id)});
     for (const auto& [id, row] : subject.funding) {
         const rational amount = at.get<rational>(row, property::amount).value_or(0);
         if (amount == 0 || at.is_on(row, property::removed)) continue;
@@ -138,12 +144,13 @@ bool is_published(const plan_register& all) {
 strategy_details read_strategy(const plan_register& all, const register_reader& at, const detail_options& options) {
     const register_subject& subject = subject_in(all, strategy_subject);
     const auto text = [&](property field) { return at.text(subject.own, field); };
-    const bool has_content =
-        std::any_of(all.subjects.begin(), all.subjects.end(), [&](const auto& one) { return at.has_details(one.second); });
+    const bool has_content = std::any_of(
+        all.subjects.begin(), all.subjects.end(), [&](const auto& one) { return at.has_details(one.second); });
     strategy_details details{has_content, is_published(all), text(property::vision), text(property::background),
         text(property::governance), text(property::start), text(property::end), read_details(subject, at, options)};
     for (const auto& one : history_of(subject.own, property::chapter))
-        if (const auto is_on = at.get<bool>(subject.own, property::chapter, one.first)) details.chapters[one.first] = *is_on;
+        if (const auto is_on = at.get<bool>(subject.own, property::chapter, one.first))
+            details.chapters[one.first] = *is_on;
     for (const auto& one : history_of(subject.own, property::slide))
         if (at.is_on(subject.own, property::slide, one.first)) details.slides.push_back(one.first);
     return details;

@@ -1,14 +1,17 @@
 #include "server/record/plan/differences.hpp"
 
 #include "server/record/plan/project_list.hpp"
+#include "server/record/plan/reviews.hpp"
+#include "server/record/plan/updates.hpp"
 
 #include <algorithm>
 
 namespace sawt {
 
 std::string_view to_text(plan_difference::kind is) {
-    constexpr std::array<std::string_view, 15> names = {"objective-added", "objective-dropped", "project-added", "project-dropped",
-        "cost", "deadline", "indicator-added", "indicator-removed", "measure", "baseline", "target", "reading", "status", "spent", "committed"};
+    constexpr std::array<std::string_view, 15> names = {"objective-added", "objective-dropped", "project-added",
+        "project-dropped", "cost", "deadline", "indicator-added", "indicator-removed", "measure", "baseline", "target",
+        "reading", "status", "spent", "committed"};
     return names[static_cast<std::size_t>(is)];
 }
 
@@ -22,11 +25,16 @@ plan_figure money_figure(const std::optional<rational>& amount) {
 
 plan_figure target_figure(const plan_indicator& of, const indicator_target* target) {
     if (target == nullptr) return {};
-    return {.number = target->value, .unit = of.unit, .words = target->words, .date = target->date,
+    return {.number = target->value,
+        .unit = of.unit,
+        .words = target->words,
+        .date = target->date,
         .bound = target->value ? std::optional(of.bound) : std::nullopt};
 }
 
-plan_figure last_target_figure(const plan_indicator& of) { return target_figure(of, of.targets.empty() ? nullptr : &of.targets.back()); }
+plan_figure last_target_figure(const plan_indicator& of) {
+    return target_figure(of, of.targets.empty() ? nullptr : &of.targets.back());
+}
 
 plan_figure baseline_figure(const plan_indicator& of) {
     if (!of.baseline && of.baseline_words.empty()) return {};
@@ -83,11 +91,13 @@ private:
     std::vector<plan_cause> causes(std::initializer_list<property> fields, std::string_view key = {}) const {
         std::map<entry_number, plan_cause> by_entry;
         for (const property field : fields)
-            for (const auto& [own_key, changes] : history_of(row_at(all_, {.subject = about_.subject, .indicator = about_.indicator}), field))
+            for (const auto& [own_key, changes] :
+                history_of(row_at(all_, {.subject = about_.subject, .indicator = about_.indicator}), field))
                 if (key.empty() || own_key.empty() || own_key == key) add_causes(field, own_key, changes, by_entry);
         std::vector<plan_cause> all;
         for (auto& [entry, one] : by_entry)
-            if (all.empty() || all.back().from != one.from || all.back().reason != one.reason) all.push_back(std::move(one));
+            if (all.empty() || all.back().from != one.from || all.back().reason != one.reason)
+                all.push_back(std::move(one));
         return all;
     }
 
@@ -106,7 +116,8 @@ private:
     // Many changes touch a row that joins or leaves. The first or last of them did it, unless others give a reason.
     static std::vector<plan_cause> deciding(std::vector<plan_cause> all, bool joins) {
         const auto has_no_reason = [](const plan_cause& one) { return one.reason.empty(); };
-        if (!all.empty() && std::all_of(all.begin(), all.end(), has_no_reason)) return {joins ? all.front() : all.back()};
+        if (!all.empty() && std::all_of(all.begin(), all.end(), has_no_reason))
+            return {joins ? all.front() : all.back()};
         std::erase_if(all, has_no_reason);
         return all;
     }
@@ -121,17 +132,20 @@ private:
     }
 
     // Another unit is reported once, as `measure`.
-    void add_if_changed(kind is, const plan_figure& before, const plan_figure& after, std::initializer_list<property> fields,
-        std::string_view key = {}) {
+    void add_if_changed(kind is, const plan_figure& before, const plan_figure& after,
+        std::initializer_list<property> fields, std::string_view key = {}) {
         plan_figure comparable = before;
         comparable.unit = after.unit;
         if (comparable == after) return;
         plan_difference& one = add(is, before, after, causes(fields, key));
-        one.is_by_room = one.causes.empty() && (is == kind::cost || is == kind::deadline) && !is_added_project(one.subject);
+        one.is_by_room =
+            one.causes.empty() && (is == kind::cost || is == kind::deadline) && !is_added_project(one.subject);
     }
 
     void compare_objective(const plan_objective* before, const plan_objective& after) {
-        const auto is_adopted = [](const plan_objective& one) { return one.annulled.empty() && !one.is_dropped_by_room; };
+        const auto is_adopted = [](const plan_objective& one) {
+            return one.annulled.empty() && !one.is_dropped_by_room;
+        };
         const bool was_adopted = before != nullptr && is_adopted(*before);
         if (was_adopted != is_adopted(after))
             add(was_adopted ? kind::objective_dropped : kind::objective_added, {}, {}, {}).is_by_room = true;
@@ -139,11 +153,28 @@ private:
             compare_indicators(before->details, after.details, {});
     }
 
+    // The review whose decision put the project where it is now, since the earlier plan.
+    const review_decision* deciding_review(const plan_project& project) const {
+        const review_decision* decision = project.selected_by ? &*project.selected_by : nullptr;
+        if (!project.is_active()) {
+            const auto steps = read_timeline(subject_in(all_, project.subject).own, at_);
+            const auto kept = std::find_if(
+                steps.rbegin(), steps.rend(), [](const auto& one) { return one.status != project_status::dropped; });
+            decision = kept == steps.rbegin() ? nullptr : accepted_at(all_, kept.base()->entry);
+        }
+        return decision != nullptr && decision->entry > since_ ? decision : nullptr;
+    }
+
     void compare_membership(const plan_project& before, const plan_project& after) {
         const bool joins = after.is_active();
-        const bool is_selected = !after.is_taken_up && after.origin != project_origin::organisers;
-        const bool is_by_room = joins ? is_selected && (!before.is_planned || before.is_dropped_by_room) : after.is_dropped_by_room;
+        const bool is_selected = !after.is_taken_up && !after.selected_by && after.origin != project_origin::organisers;
+        bool is_by_room =
+            joins ? is_selected && (!before.is_planned || before.is_dropped_by_room) : after.is_dropped_by_room;
         std::vector<plan_cause> why;
+        if (const review_decision* decision = deciding_review(after); decision != nullptr && !is_by_room) {
+            is_by_room = true;
+            why.push_back({decision->entry, decision->date, "", *decision});
+        }
         if (!is_by_room) why = deciding(causes({property::included, property::status}), joins);
         if (!is_by_room && why.empty()) why = deciding(causes({property::spent, property::what}), joins);
         if (joins)
@@ -153,17 +184,22 @@ private:
     }
 
     void compare_project(const plan_project& before, const plan_project& after) {
-        const auto spent = [](const plan_project& one) { return money_figure(one.spent ? std::optional(rational(*one.spent)) : std::nullopt); };
+        const auto spent = [](const plan_project& one) {
+            return money_figure(one.spent ? std::optional(rational(*one.spent)) : std::nullopt);
+        };
         if (before.is_active() != after.is_active()) compare_membership(before, after);
         if (compares_progress_) {
             add_if_changed(kind::spent, spent(before), spent(after), {property::spent});
-            add_if_changed(kind::committed, money_figure(funding_of(before).committed), money_figure(funding_of(after).committed), {});
+            add_if_changed(kind::committed, money_figure(funding_of(before).committed),
+                money_figure(funding_of(after).committed), {});
         }
         if (!before.is_active() || !after.is_active()) return;
-        if (compares_progress_) add_if_changed(kind::status, {.status = before.status()}, {.status = after.status()}, {property::status});
+        if (compares_progress_)
+            add_if_changed(kind::status, {.status = before.status()}, {.status = after.status()}, {property::status});
         add_if_changed(kind::cost, {before.cost}, {after.cost}, {property::cost});
         add_if_changed(kind::deadline, {.date = before.by}, {.date = after.by}, {property::by});
-        compare_indicators(before.details, after.details, answer_text(after.sign.empty() ? before : after, property::sign));
+        compare_indicators(
+            before.details, after.details, answer_text(after.sign.empty() ? before : after, property::sign));
     }
 
     void compare_indicators(const plan_details& before, const plan_details& after, const local_text& first_name) {
@@ -173,7 +209,8 @@ private:
             if (one.name.empty() && one.id == first_indicator_id) about_.indicator_name = first_name;
         };
         const auto why = [&](bool joins) {
-            return deciding(causes({property::removed, property::name, property::target, property::target_words}), joins);
+            return deciding(
+                causes({property::removed, property::name, property::target, property::target_words}), joins);
         };
         for (const plan_indicator& one : after.indicators) {
             begin_indicator(one);
@@ -184,7 +221,8 @@ private:
         }
         for (const plan_indicator& old : before.indicators) {
             begin_indicator(old);
-            if (with_id(after.indicators, old.id) == nullptr) add(kind::indicator_removed, last_target_figure(old), {}, why(false));
+            if (with_id(after.indicators, old.id) == nullptr)
+                add(kind::indicator_removed, last_target_figure(old), {}, why(false));
         }
     }
 

@@ -20,7 +20,9 @@ const auto& rows_in(const plan_register& all, const std::string& subject, row_li
 bool is_overtaken(const plan_register& all, const field_change& change, entry_number base) {
     const register_row& row = row_at(all, change.address);
     const register_reader now, seen{base};
-    if (change.address.field != property::removed && now.is_on(row, property::removed) && !seen.is_on(row, property::removed)) return true;
+    if (change.address.field != property::removed && now.is_on(row, property::removed) &&
+        !seen.is_on(row, property::removed))
+        return true;
     const plan_change* latest = now.find(row, change.address.field, change.address.key);
     return latest != nullptr && latest->source->entry > base && latest->value != change.value;
 }
@@ -31,7 +33,8 @@ bool exceeds_rows(const plan_register& all, const std::vector<field_change>& cha
         if ((address.*list).empty()) continue;
         const auto [rows, is_new] = exists.try_emplace(address.subject);
         if (is_new)
-            for (const auto& [id, row] : rows_in(all, address.subject, list)) rows->second[id] = register_reader().exists(row);
+            for (const auto& [id, row] : rows_in(all, address.subject, list))
+                rows->second[id] = register_reader().exists(row);
         bool& is_there = rows->second[address.*list];
         is_there = address.field == property::removed ? value_text(value) != "on" : is_there || !is_cleared(value);
     }
@@ -50,7 +53,8 @@ bool exceeds_keys(const plan_register& all, const std::vector<field_change>& cha
         if (history.contains(address.key)) continue;
         auto& keys = new_keys[{address.subject, address.indicator, address.field}];
         keys.insert(address.key);
-        if (history.size() + keys.size() > (rule_of(address.field).key == key_type::target ? targets_max : dates_max)) return true;
+        if (history.size() + keys.size() > (rule_of(address.field).key == key_type::target ? targets_max : dates_max))
+            return true;
     }
     return false;
 }
@@ -63,7 +67,8 @@ void move_rows(const plan_register& all, const move_request& move, row_list list
         if (!now.exists(one.second)) continue;
         field_address old{move.from, property::removed};
         std::string id = old.*list = one.first;
-        for (int number = 1; !taken.insert(id).second; ++number) id = one.first.substr(0, 50) + "-" + std::to_string(number);
+        for (int number = 1; !taken.insert(id).second; ++number)
+            id = one.first.substr(0, 50) + "-" + std::to_string(number);
         const entry_number since = now.readings_since(one.second);
         for_each_field(all, old, [&](const field_address& address, const plan_change& change) {
             const bool is_set_aside = rule_of(address.field).key == key_type::reading && change.source->entry < since;
@@ -77,7 +82,8 @@ void move_rows(const plan_register& all, const move_request& move, row_list list
 
 }  // namespace
 
-std::optional<refusal> check_changes(const plan_register& all, const std::vector<field_change>& changes, entry_number base) {
+std::optional<refusal> check_changes(
+    const plan_register& all, const std::vector<field_change>& changes, entry_number base) {
     std::set<std::string> new_projects;
     for (const field_change& change : changes) {
         if (is_overtaken(all, change, base)) return refusal{reason::overtaken, "", {}};

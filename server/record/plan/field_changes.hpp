@@ -6,7 +6,8 @@
 namespace sawt::planning {
 
 // `base` is the last entry that the sender had seen.
-std::optional<refusal> check_changes(const plan_register& all, const std::vector<field_change>& changes, entry_number base);
+std::optional<refusal> check_changes(
+    const plan_register& all, const std::vector<field_change>& changes, entry_number base);
 
 std::vector<field_change> changes_for_move(const plan_register& all, const move_request& move);
 

@@ -14,7 +14,9 @@ template <class Map, class Key> const typename Map::mapped_type& found_or_empty(
 
 }  // namespace
 
-const register_subject& subject_in(const plan_register& all, std::string_view id) { return found_or_empty(all.subjects, id); }
+const register_subject& subject_in(const plan_register& all, std::string_view id) {
+    return found_or_empty(all.subjects, id);
+}
 
 const register_row& row_at(const plan_register& all, const field_address& address) {
     const register_subject& subject = subject_in(all, address.subject);

@@ -45,7 +45,8 @@ verdict when_due(const plan_indicator& one, const indicator_target& target, std:
     const std::string due = planning::last_day_of(target.date);
     const bool is_milestone = one.kind == indicator_kind::milestone;
     // A total only grows, and a milestone stays reached.
-    const bool is_settled = is_milestone ? *is_met : one.kind == indicator_kind::total && *is_met != is_ceiling(one.bound);
+    const bool is_settled =
+        is_milestone ? *is_met : one.kind == indicator_kind::total && *is_met != is_ceiling(one.bound);
     if (!is_settled && one.latest->date < due.substr(0, *is_met ? 4 : 7)) return verdict::outdated;
     if (*is_met) return verdict::met;
     return is_milestone && due < today ? verdict::overdue : verdict::not_met;
@@ -65,7 +66,8 @@ std::string_view to_text(target_bound bound) {
 }
 
 std::string_view to_text(indicator_verdict verdict) {
-    constexpr std::array<std::string_view, 7> names = {"none", "not-due", "met", "not-met", "overdue", "not-measured", "outdated"};
+    constexpr std::array<std::string_view, 7> names = {
+        "none", "not-due", "met", "not-met", "overdue", "not-measured", "outdated"};
     return names[static_cast<std::size_t>(verdict)];
 }
 

@@ -18,12 +18,14 @@ void add_translations(local_text& text, const local_text& later) {
     auto& own = text.by_language;
     if (std::none_of(theirs.begin(), theirs.end(), [&](const auto& one) { return one.second == text.in(""); })) return;
     for (const auto& translation : theirs)
-        if (!translation.first.empty() && std::none_of(own.begin(), own.end(), [&](const auto& one) { return one.first == translation.first; }))
+        if (!translation.first.empty() &&
+            std::none_of(own.begin(), own.end(), [&](const auto& one) { return one.first == translation.first; }))
             own.push_back(translation);
 }
 
 // Options, groups and the lines of a board are matched by id.
-template <class Part> void add_translations(std::vector<Part>& parts, const std::vector<Part>& later, local_text Part::*text) {
+template <class Part>
+void add_translations(std::vector<Part>& parts, const std::vector<Part>& later, local_text Part::*text) {
     for (Part& part : parts)
         for (const Part& same : later)
             if (same.id == part.id) add_translations(part.*text, same.*text);
@@ -33,7 +35,8 @@ void update_item(item_state& it, const item_state& later) {
     it.plan.covered.insert(later.plan.covered.begin(), later.plan.covered.end());
     add_translations(it.plan.title, later.plan.title);
     add_translations(it.plan.note, later.plan.note);
-    for (const auto text : {&option::text, &option::detail}) add_translations(it.plan.options, later.plan.options, text);
+    for (const auto text : {&option::text, &option::detail})
+        add_translations(it.plan.options, later.plan.options, text);
     using board = decltype(it.plan.lines);
     for (const auto part : {&board::strengths, &board::weaknesses, &board::opportunities, &board::threats})
         add_translations(it.plan.lines.*part, later.plan.lines.*part, &swot_line::text);
@@ -60,11 +63,13 @@ void workshop::take_later_wording(const workshop& later) {
     using rewording::add_translations;
     restore_hidden_text();
     for (const std::string& language : later.plan_.languages)
-        if (std::count(plan_.languages.begin(), plan_.languages.end(), language) == 0) plan_.languages.push_back(language);
+        if (std::count(plan_.languages.begin(), plan_.languages.end(), language) == 0)
+            plan_.languages.push_back(language);
     for (const auto& [wording, translations] : later.plan_.translations) {
         auto& own = plan_.translations[wording].by_language;
         for (const auto& one : translations.by_language)
-            if (std::none_of(own.begin(), own.end(), [&](const auto& old) { return old.first == one.first; })) own.push_back(one);
+            if (std::none_of(own.begin(), own.end(), [&](const auto& old) { return old.first == one.first; }))
+                own.push_back(one);
     }
     add_translations(plan_.title, later.plan_.title);
     add_translations(plan_.paper.host, later.plan_.paper.host);
@@ -89,12 +94,14 @@ namespace planning {
 
 later_wording::later_wording(const workshop& state) : state_(state) {
     const auto note = [&](const local_text& text) {
-        for (const auto& one : text.by_language) rewording::add_translations(translated_.try_emplace(one.second, text).first->second, text);
+        for (const auto& one : text.by_language)
+            rewording::add_translations(translated_.try_emplace(one.second, text).first->second, text);
     };
     for (const auto& it : state.items()) {
         note(it->plan.title);
         for (const option& one : it->plan.options) note(one.text);
-        for (const auto* lines : {&it->plan.lines.strengths, &it->plan.lines.weaknesses, &it->plan.lines.opportunities, &it->plan.lines.threats})
+        for (const auto* lines : {&it->plan.lines.strengths, &it->plan.lines.weaknesses, &it->plan.lines.opportunities,
+                 &it->plan.lines.threats})
             for (const swot_line& line : *lines) note(line.text);
         if (it->as_logged != nullptr) note_hidden(*it);
         for (const vote_round& round : it->rounds)
@@ -126,7 +133,8 @@ void later_wording::note_projects(const vote_round& round) {
 }
 
 void later_wording::apply_to(local_text& text) const {
-    if (std::any_of(text.by_language.begin(), text.by_language.end(), [&](const auto& one) { return hidden_.contains(one.second); }))
+    if (std::any_of(text.by_language.begin(), text.by_language.end(),
+            [&](const auto& one) { return hidden_.contains(one.second); }))
         text.by_language.assign(1, {"", std::string(hidden_text_mark)});
     else if (const auto later = translated_.find(std::string(text.in(""))); later != translated_.end())
         rewording::add_translations(text, later->second);
@@ -135,7 +143,8 @@ void later_wording::apply_to(local_text& text) const {
 void later_wording::apply_to(notice& one) const {
     for (auto& [name, argument] : one.arguments) {
         if (auto* text = std::get_if<local_text>(&argument)) apply_to(*text);
-        if (auto* quoted = std::get_if<quotation>(&argument); quoted != nullptr && hidden_.contains(quoted->text)) quoted->text = hidden_text_mark;
+        if (auto* quoted = std::get_if<quotation>(&argument); quoted != nullptr && hidden_.contains(quoted->text))
+            quoted->text = hidden_text_mark;
         if (auto* counts = std::get_if<option_counts>(&argument))
             for (auto& [text, count] : *counts) apply_to(text);
     }
@@ -185,7 +194,8 @@ void later_wording::apply_to(strategy_plan& plan) const {
         for (notice& one : vote.notices) apply_to(one);
     }
     for (const std::string& wording : hidden_)
-        std::erase_if(plan.equal.by_language, [&](const auto& one) { return one.second.find(wording) != std::string::npos; });
+        std::erase_if(
+            plan.equal.by_language, [&](const auto& one) { return one.second.find(wording) != std::string::npos; });
 }
 
 }  // namespace planning

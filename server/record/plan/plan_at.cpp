@@ -5,6 +5,7 @@
 #include "server/record/plan/differences.hpp"
 #include "server/record/plan/later_wording.hpp"
 #include "server/record/plan/project_list.hpp"
+#include "server/record/plan/reviews.hpp"
 #include "server/record/plan/room_plans.hpp"
 #include "server/record/plan/totals.hpp"
 #include "server/record/results/round_filter.hpp"
@@ -24,15 +25,17 @@ void count_target(const indicator_assessment& one, plan_totals& into) {
 }
 
 // Returns how today's readings compare with the approved targets. `now` is null if the indicator was removed.
-indicator_assessment compare_with_approved(plan_indicator approved, plan_indicator* now, bool keeps_readings, const std::string& today) {
+indicator_assessment compare_with_approved(
+    plan_indicator approved, plan_indicator* now, bool keeps_readings, const std::string& today) {
     if (now == nullptr) return assess(approved, today);
     if (!approved.target) approved.kind = now->kind;
     if (keeps_readings) set_records(approved, now->records);
     indicator_assessment assessment = assess(approved, today);
     now->is_approved = true;
-    if (approved.baseline != now->baseline || approved.baseline_words != now->baseline_words || approved.targets != now->targets ||
-        approved.bound != now->bound || approved.unit != now->unit)
-        now->approved = approved_indicator{approved.unit, approved.baseline_words, approved.bound, approved.baseline, approved.targets, assessment};
+    if (approved.baseline != now->baseline || approved.baseline_words != now->baseline_words ||
+        approved.targets != now->targets || approved.bound != now->bound || approved.unit != now->unit)
+        now->approved = approved_indicator{
+            approved.unit, approved.baseline_words, approved.bound, approved.baseline, approved.targets, assessment};
     return assessment;
 }
 
@@ -53,7 +56,7 @@ public:
         : state_(state), all_(state.plan_history()), admits_(admits), has_content_(has_content) {}
 
     strategy_plan make(const plan_query& query) {
-        if (query.version != 0) return version(all_.versions.at(query.version - 1));
+        if (query.version != 0) return with_versions(version(all_.versions.at(query.version - 1)));
         if (query.report != 0) {
             const issued_report& report = all_.reports.at(query.report - 1);
             strategy_plan plan = make({report.to, report.entry, "", report.utc_offset});
@@ -61,12 +64,31 @@ public:
             plan.period->issued = report;
             return plan;
         }
-        const register_reader at = reader(query.entry == 0 ? state_.last() : std::min(query.entry, state_.last()), query.day, query.utc_offset);
+        const register_reader at = reader(
+            query.entry == 0 ? state_.last() : std::min(query.entry, state_.last()), query.day, query.utc_offset);
         strategy_plan plan = compared(at, query.has_progress ? progress_detail::all : progress_detail::none,
             query.day.empty() ? query.today : query.day);
         // A report that was asked for by its entry does not follow itself.
         if (!query.day.empty()) plan.period = period(at, query.entry == 0 ? at.entry + 1 : at.entry);
+        plan = with_versions(std::move(plan));
+        if (plan.versions.empty()) return plan;
+        strategy_plan copy = plan;
+        const plan_totals first = compare_targets(copy, version(plan.versions.front().version), at);
+        plan.totals.first_targets_due = first.targets_due;
+        plan.totals.first_targets_met = first.targets_met;
         return plan;
+    }
+
+    issued_plans totals_of_issued() {
+        issued_plans issued;
+        for (const approved_version& one : all_.versions)
+            issued.versions.push_back({version(one).money, version(one).totals, true});
+        for (const issued_report& one : all_.reports) {
+            const strategy_plan plan =
+                compared(reader(one.entry, one.to, one.utc_offset), progress_detail::latest, one.to);
+            issued.reports.push_back({plan.money, plan.totals});
+        }
+        return issued;
     }
 
 private:
@@ -103,7 +125,8 @@ private:
         if (!admits_) return true;
         for (const auto& it : state_.items())
             for (const vote_round& round : it->rounds)
-                if (&round != it->standing() && round.opened != 0 && round.opened <= run.last && !admits_(*it, round)) return false;
+                if (&round != it->standing() && round.opened != 0 && round.opened <= run.last && !admits_(*it, round))
+                    return false;
         return knows_all_results();
     }
 
@@ -129,19 +152,29 @@ private:
         plan.added = read_strategy(all_, at, {has_readings});
         for (plan_objective& objective : plan.objectives) {
             objective.details = {};
-            if (objective.annulled.empty()) objective.details = read_details(subject_in(all_, content_target(objective)), at, {has_readings});
+            if (objective.annulled.empty())
+                objective.details = read_details(subject_in(all_, content_target(objective)), at, {has_readings});
             for (plan_project& one : objective.projects)
-                one.details = one.is_planned ? read_details(subject_in(all_, one.subject), at, {has_readings, !one.sign.empty()}) : plan_details();
+                one.details = one.is_planned
+                    ? read_details(subject_in(all_, one.subject), at, {has_readings, !one.sign.empty()})
+                    : plan_details();
         }
     }
 
-    strategy_plan compose(const register_reader& at, progress_detail progress, const strategy_plan* approved, const std::string& today) {
+    strategy_plan compose(
+        const register_reader& at, progress_detail progress, const strategy_plan* approved, const std::string& today) {
         const room_plan* run = run_for(at);
         strategy_plan plan = room_plan_in(run);
         plan.entry = at.entry;
         plan.today = today;
-        apply_register_to_projects(plan, {all_, at, progress, approved, approved == nullptr || knows_all_results(), run == nullptr ? 0 : run->since});
-        if (has_content_) add_details(plan, at, progress == progress_detail::all);
+        // Those who join after the approval did not make the plan. A head count is the organisers' own correction.
+        if (approved != nullptr && plan.attendance.basis != attendance_basis::head_count)
+            plan.attendance = approved->attendance;
+        apply_register_to_projects(plan,
+            {all_, at, progress, approved, approved == nullptr || knows_all_results(),
+                run == nullptr ? 0 : run->since});
+        if (has_content_) add_details(plan, at, progress >= progress_detail::latest);
+        plan.decisions = decisions_in(plan, all_, at);
         add_totals(plan);
         add_project_gaps(plan, state_);
         const std::set<std::string> dropped = dropped_subjects(plan);
@@ -176,18 +209,40 @@ private:
         strategy_plan plan = compose(at, progress, &approved, today);
         plan.version = *which;
         plan.totals.approved_cost = approved.totals.cost;
+        const plan_totals counts = compare_targets(plan, approved, at);
+        plan.totals.targets_due = counts.targets_due;
+        plan.totals.targets_met = counts.targets_met;
+        return plan;
+    }
+
+    strategy_plan with_versions(strategy_plan plan) {
+        for (const approved_version* one = plan.version ? &*plan.version : nullptr; one != nullptr;
+             one = version_at({one->recorded_entry - 1})) {
+            const strategy_plan& approved = version(*one);
+            plan.versions.insert(plan.versions.begin(),
+                version_summary{*one, approved.totals.cost, approved.totals.projects, approved.revisions});
+        }
+        if (plan.versions.size() == 1) plan.versions.clear();
+        return plan;
+    }
+
+    // Gives the plan's indicators their approved values, and counts the approved targets.
+    plan_totals compare_targets(strategy_plan& plan, const strategy_plan& approved, const register_reader& at) const {
+        plan_totals counts;
         std::map<std::string, plan_details*> current;
         for_each_subject(plan, [&](const std::string& subject, plan_details& details) { current[subject] = &details; });
         const std::set<std::string> dropped = dropped_subjects(approved);
         for_each_subject(approved, [&](const std::string& subject, const plan_details& details) {
             if (dropped.contains(subject)) return;
             for (const plan_indicator& one : details.indicators) {
-                plan_indicator* now = current.contains(subject) ? with_id(current[subject]->indicators, one.id) : nullptr;
-                const bool keeps_readings = at.readings_since(row_at(all_, {.subject = subject, .indicator = one.id})) <= which->entry;
-                count_target(compare_with_approved(one, now, keeps_readings, today), plan.totals);
+                plan_indicator* now =
+                    current.contains(subject) ? with_id(current[subject]->indicators, one.id) : nullptr;
+                const bool keeps_readings =
+                    at.readings_since(row_at(all_, {.subject = subject, .indicator = one.id})) <= approved.entry;
+                count_target(compare_with_approved(one, now, keeps_readings, plan.today), counts);
             }
         });
-        return plan;
+        return counts;
     }
 
     plan_period period(const register_reader& at, entry_number issued_before) {
@@ -203,8 +258,9 @@ private:
         const issued_report& previous = *made.previous;
         made.from = previous.to == at.day ? previous.from : day_at(start_of_day(previous.to, 0) + day_seconds, 0);
         const register_reader then = reader(previous.entry, previous.to, previous.utc_offset),
-            now = reader(at.entry, previous.to, previous.utc_offset);
-        made.corrections = differences_between(compared(then, progress_detail::all, ""), compared(now, progress_detail::all, ""), all_, now, true);
+                              now = reader(at.entry, previous.to, previous.utc_offset);
+        made.corrections = differences_between(
+            compared(then, progress_detail::all, ""), compared(now, progress_detail::all, ""), all_, now, true);
         return made;
     }
 
@@ -222,7 +278,7 @@ private:
 }  // namespace planning
 
 std::string_view to_text(project_origin origin) {
-    constexpr std::array<std::string_view, 3> names = {"working-group", "budget-vote", "organisers"};
+    constexpr std::array<std::string_view, 4> names = {"working-group", "budget-vote", "organisers", "review"};
     return names[static_cast<std::size_t>(origin)];
 }
 
@@ -233,6 +289,10 @@ strategy_plan plan_at(const workshop& of, const plan_query& query, const round_f
 strategy_plan plan_at(const workshop& of, const plan_query& query) { return plan_at(of, query, {}, true); }
 
 strategy_plan plan_of(const workshop& of) { return plan_at(of, {}); }
+
+issued_plans totals_of_issued_plans(const workshop& of) {
+    return planning::plan_maker(of, {}, true).totals_of_issued();
+}
 
 plan_query adopted_plan_query(const workshop& of) {
     for (const approved_version& one : of.plan_versions())

@@ -1,6 +1,7 @@
 #include "server/record/plan/project_list.hpp"
 
 #include "server/record/counting/exact_cost.hpp"
+#include "server/record/plan/reviews.hpp"
 #include "server/record/plan/updates.hpp"
 #include "server/record/state/spelling.hpp"
 
@@ -16,7 +17,8 @@ std::optional<plan_project> take_project(strategy_plan& from, const std::string&
     std::optional<plan_project> taken;
     for_each_priority(from, [&](plan_objective& objective) {
         auto& all = objective.projects;
-        const auto found = std::find_if(all.begin(), all.end(), [&](const plan_project& one) { return one.subject == subject; });
+        const auto found =
+            std::find_if(all.begin(), all.end(), [&](const plan_project& one) { return one.subject == subject; });
         if (taken || found == all.end()) return;
         taken = std::move(*found);
         all.erase(found);
@@ -42,10 +44,12 @@ std::vector<plan_project> take_approved_projects(strategy_plan& from, const plan
 // A priority that is no longer adopted may live on under another id, as a working group's theme with the same text.
 plan_objective take_approved_objective(strategy_plan& from, const plan_objective& approved, bool knows_all_results) {
     auto& all = from.objectives;
-    auto same = std::find_if(all.begin(), all.end(), [&](const auto& one) { return content_target(one) == content_target(approved); });
+    auto same = std::find_if(
+        all.begin(), all.end(), [&](const auto& one) { return content_target(one) == content_target(approved); });
     plan_objective taken = same == all.end() ? approved : *same;
     if (same == all.end()) {
-        same = std::find_if(all.begin(), all.end(), [&](const auto& one) { return one.text.in("") == approved.text.in(""); });
+        same = std::find_if(
+            all.begin(), all.end(), [&](const auto& one) { return one.text.in("") == approved.text.in(""); });
         taken.projects = same == all.end() ? std::vector<plan_project>() : same->projects;
         if (same != all.end()) taken.annulled = same->annulled;
         if (knows_all_results) taken.is_dropped_by_room = same == all.end() || same->item.empty();
@@ -62,7 +66,8 @@ void arrange_as_approved(strategy_plan& plan, const project_context& context) {
     for (const plan_objective& one : approved) projects.push_back(take_approved_projects(plan, one));
     std::vector<plan_objective> arranged;
     for (std::size_t i = 0; i < approved.size(); ++i) {
-        plan_objective& one = arranged.emplace_back(take_approved_objective(plan, approved[i], context.knows_all_results));
+        plan_objective& one =
+            arranged.emplace_back(take_approved_objective(plan, approved[i], context.knows_all_results));
         one.projects.insert(one.projects.begin(), projects[i].begin(), projects[i].end());
         for (plan_project& project : one.projects) project.is_void = !one.annulled.empty();
     }
@@ -78,6 +83,17 @@ register_reader reader_for(const std::string& subject, const project_context& co
     return entered.day == context.at.day || read_timeline(row, context.at).empty() ? context.at : entered;
 }
 
+// If a review's working group wrote the project, its answers are the room's.
+void take_answers_of_review(plan_project& project, const register_row& row, const plan_register& all) {
+    const review_decision* decision = accepted_at(all, changes_of(row, property::included).front().source->entry);
+    if (decision == nullptr || decision->answers.empty()) return;
+    project.origin = project_origin::review;
+    project_answers answers = decision->answers;
+    for (const auto& [field, member] : text_answers) project.*member = answers[std::string(rule_of(field).name)];
+    project.by = project.room_by = answers["by"];
+    if (decision->cost_above) project.cost = project.room_cost = cost_band{*decision->cost_above, decision->cost_upto};
+}
+
 void add_own_projects(strategy_plan& plan, const project_context& context) {
     std::set<std::string> listed;
     for_each_project(plan, [&](const plan_project& one) { listed.insert(one.subject); });
@@ -91,6 +107,7 @@ void add_own_projects(strategy_plan& plan, const project_context& context) {
         plan_project& added = objective->projects.emplace_back();
         added.id = added.subject = subject;
         added.origin = project_origin::organisers;
+        take_answers_of_review(added, row, context.all);
         plan.expects_projects = true;
     }
 }
@@ -113,7 +130,8 @@ void apply_text_answers(plan_project& project, const register_row& row, const re
         const auto changed = at.get<std::string>(row, field);
         std::string& answer = project.*member;
         if (!changed || *changed == answer || project.hidden_answers.contains(asked)) continue;
-        if (!answer.empty() && project.origin != project_origin::organisers) project.original.try_emplace(asked, answer);
+        if (!answer.empty() && project.origin != project_origin::organisers)
+            project.original.try_emplace(asked, answer);
         if (!differs_only_in_spelling(answer, *changed)) {
             project.changed_answers.insert(asked);
             project.translations.erase(asked);
@@ -142,11 +160,11 @@ bool apply_progress(plan_project& project, const register_row& row, const projec
     if (context.progress == progress_detail::none) return false;
     const project_status status = read_status(row, context.at);
     const std::optional<std::uint64_t> spent = read_spent(row, context.at);
+    if (context.progress >= progress_detail::latest) project.spent = spent;
     if (context.progress == progress_detail::all) {
         project.timeline = read_timeline(row, context.at);
         project.spending = read_spending(row, context.at);
-        project.spent = spent;
-    } else if (status == project_status::dropped) {
+    } else if (status == project_status::dropped || context.progress == progress_detail::latest) {
         project.timeline.push_back({0, context.room_since, status});
     }
     return status == project_status::in_progress || status == project_status::done || spent.value_or(0) > 0;
@@ -158,8 +176,11 @@ void keep_approved(plan_project& project, const plan_project& approved, const pr
     if (approved.is_active()) project.adopted_by = approved.by;
     if (!approved.is_planned || project.is_planned) return;
     project.is_planned = !project.is_void;
-    const bool was_by_room = !approved.is_taken_up && approved.origin != project_origin::organisers;
-    if (project.status() == project_status::dropped || (was_by_room && approved.is_active() && !context.knows_all_results)) return;
+    const bool was_by_room =
+        !approved.is_taken_up && !approved.selected_by && approved.origin != project_origin::organisers;
+    if (project.status() == project_status::dropped ||
+        (was_by_room && approved.is_active() && !context.knows_all_results))
+        return;
     project.is_dropped_by_room = was_by_room || project.is_void;
     const utc_seconds since = std::max(context.room_since, project.timeline.empty() ? 0 : project.timeline.back().at);
     project.timeline.push_back({0, since, project_status::dropped});
@@ -170,8 +191,13 @@ void apply_to_project(plan_project& project, const project_context& context, con
     const register_reader at = reader_for(project.subject, context);
     apply_answers(project, row, at);
     const bool has_begun = apply_progress(project, row, context), is_selected = project.is_planned;
-    project.is_planned = !project.is_void && !project.number.empty() && (is_selected || has_begun || at.is_on(row, property::included));
-    project.is_taken_up = project.is_planned && !is_selected && project.origin != project_origin::organisers;
+    project.is_planned =
+        !project.is_void && !project.number.empty() && (is_selected || has_begun || at.is_on(row, property::included));
+    const plan_change* included = at.find(row, property::included);
+    const review_decision* decision = included == nullptr ? nullptr : accepted_at(context.all, included->source->entry);
+    project.selected_by = decision == nullptr ? std::nullopt : std::optional(*decision);
+    project.is_taken_up =
+        project.is_planned && !is_selected && decision == nullptr && project.origin != project_origin::organisers;
     project.is_dropped_by_room = false;
     project.approved.reset();
     if (context.approved != nullptr || context.progress == progress_detail::membership) project.adopted_by.reset();
@@ -197,7 +223,8 @@ void apply_register_to_projects(strategy_plan& plan, const project_context& cont
     number_projects(plan, context.approved);
     for_each_project(plan, [&](plan_project& one) {
         apply_to_project(one, context, approved);
-        plan.is_tracked = plan.is_tracked || (context.progress == progress_detail::all && !one.is_void && !one.timeline.empty());
+        plan.is_tracked =
+            plan.is_tracked || (context.progress == progress_detail::all && !one.is_void && !one.timeline.empty());
     });
 }
 
@@ -214,7 +241,8 @@ local_text answer_text(const plan_project& project, property answer) {
     local_text text;
     for (const auto& [field, member] : text_answers)
         if (field == answer) text.by_language.emplace_back("", project.*member);
-    if (const auto found = project.translations.find(std::string(rule_of(answer).name)); found != project.translations.end())
+    if (const auto found = project.translations.find(std::string(rule_of(answer).name));
+        found != project.translations.end())
         text.by_language.insert(text.by_language.end(), found->second.begin(), found->second.end());
     return text;
 }

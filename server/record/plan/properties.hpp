@@ -12,23 +12,85 @@
 
 namespace sawt {
 
-enum class plan_property : std::uint8_t { vision, start, end, background, governance, language, published, slide, chapter, narrative, description, risks, objective, included, what, lead, with, step, sign, by, cost, status, spent, news, news_translation, name, unit, source, kind, bound, baseline, baseline_words, baseline_date, target, target_words, target_date, reading, women, reached, note, readings_cleared, removed, amount, committed };
+enum class plan_property : std::uint8_t {
+    vision,
+    start,
+    end,
+    background,
+    governance,
+    language,
+    published,
+    slide,
+    chapter,
+    narrative,
+    description,
+    risks,
+    objective,
+    included,
+    what,
+    lead,
+    with,
+    step,
+    sign,
+    by,
+    cost,
+    status,
+    spent,
+    news,
+    news_translation,
+    name,
+    unit,
+    source,
+    kind,
+    bound,
+    baseline,
+    baseline_words,
+    baseline_date,
+    target,
+    target_words,
+    target_date,
+    reading,
+    women,
+    reached,
+    note,
+    readings_cleared,
+    removed,
+    amount,
+    committed
+};
 
 namespace planning {
 
 using property = plan_property;
 
 inline constexpr std::size_t news_max = 240, targets_max = 40, dates_max = 1000, rows_with_removed_max = 100,
-    added_projects_max = 100, versions_max = 50, reports_max = 200, command_changes_max = 500, changes_max = 100'000;
+                             added_projects_max = 100, versions_max = 50, reports_max = 200, decisions_max = 2000,
+                             command_changes_max = 500, changes_max = 100'000;
 
 inline constexpr std::string_view strategy_subject = "strategy", first_target_id = "0";
 
 // A period is a year or month, a deadline is a month or day, and a date is any of the three.
-enum class value_type : std::uint8_t { line, sentence, news, text, month, period, deadline, date, number, amount, whole, flag, status, kind, bound };
+enum class value_type : std::uint8_t {
+    line,
+    sentence,
+    news,
+    text,
+    month,
+    period,
+    deadline,
+    date,
+    number,
+    amount,
+    whole,
+    flag,
+    status,
+    kind,
+    bound
+};
 enum class key_type : std::uint8_t { none, id, target, day, reading, update, translation };
 
 inline constexpr unsigned of_strategy = 1, of_objective = 2, of_project = 4, of_indicator = 8, of_funding = 16,
-    of_subject = of_strategy | of_objective | of_project;
+                          of_subject = of_strategy | of_objective | of_project;
 
 struct property_rule {
     std::string_view name;

@@ -49,7 +49,8 @@ bool register_reader::exists(const register_row& row) const {
 
 bool register_reader::has_details(const register_subject& subject) const {
     const auto is_detail = [&](const auto& one) {
-        return one.first <= property::risks && one.first != property::narrative && has_any_value(*this, one.first, one.second);
+        return one.first <= property::risks && one.first != property::narrative &&
+            has_any_value(*this, one.first, one.second);
     };
     const auto is_row = [&](const auto& one) { return exists(one.second); };
     return std::any_of(subject.own.begin(), subject.own.end(), is_detail) ||

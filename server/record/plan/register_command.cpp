@@ -2,6 +2,7 @@
 
 #include "server/record/plan/dates.hpp"
 #include "server/record/plan/field_changes.hpp"
+#include "server/record/plan/reviews.hpp"
 #include "server/record/plan/room_plans.hpp"
 #include "server/record/results/round_filter.hpp"
 #include "server/record/state/command_refusal.hpp"
@@ -13,7 +14,8 @@ namespace sawt::planning {
 namespace {
 
 const approved_version* latest_version(const plan_register& all) {
-    const auto found = std::find_if(all.versions.rbegin(), all.versions.rend(), [](const auto& one) { return !one.withdrawn; });
+    const auto found =
+        std::find_if(all.versions.rbegin(), all.versions.rend(), [](const auto& one) { return !one.withdrawn; });
     return found == all.versions.rend() ? nullptr : &*found;
 }
 
@@ -22,17 +24,27 @@ struct request_check {
     const plan_register& all;
     entry_number base;
 
-    std::optional<refusal> operator()(const std::vector<field_change>& changes) const { return check_changes(all, changes, base); }
+    std::optional<refusal> operator()(const std::vector<field_change>& changes) const {
+        return check_changes(all, changes, base);
+    }
 
     std::optional<refusal> operator()(const move_request& move) const {
         return check_changes(all, changes_for_move(all, move), state.last());
     }
 
+    std::optional<refusal> operator()(const review_decision& one) const {
+        if (all.decisions.size() >= decisions_max)
+            return refuse_command("plan-history-full", "a plan has at most 2,000 decisions of reviews");
+        return check_changes(all, {field_change{{one.subject, property::included}, {}}}, state.last());
+    }
+
     std::optional<refusal> check_issue(const plan_issue& one, std::size_t issued, std::size_t most) const {
         if (one.number != issued + 1) return refusal{reason::overtaken, "", {}};
-        if (issued >= most) return refuse_command("plan-history-full", "a plan has at most 50 versions and 200 reports");
+        if (issued >= most)
+            return refuse_command("plan-history-full", "a plan has at most 50 versions and 200 reports");
         // Downloads end before such a vote, so they could not show it.
-        if (state.last_public() != state.last()) return refuse_command("plan-secret-vote", "close the secret vote first");
+        if (state.last_public() != state.last())
+            return refuse_command("plan-secret-vote", "close the secret vote first");
         return std::nullopt;
     }
 
@@ -49,12 +61,15 @@ struct request_check {
         return std::nullopt;
     }
 
-    std::optional<refusal> operator()(const issued_report& one) const { return check_issue(one, all.reports.size(), reports_max); }
+    std::optional<refusal> operator()(const issued_report& one) const {
+        return check_issue(one, all.reports.size(), reports_max);
+    }
 
     std::optional<refusal> operator()(const withdraw_request& one) const {
         const approved_version* latest = latest_version(all);
-        const bool is_allowed = one.report != 0 ? one.report <= all.reports.size() && !all.reports[one.report - 1].withdrawn
-                                                : latest != nullptr && latest->number == one.version;
+        const bool is_allowed = one.report != 0
+            ? one.report <= all.reports.size() && !all.reports[one.report - 1].withdrawn
+            : latest != nullptr && latest->number == one.version;
         if (is_allowed) return std::nullopt;
         return refuse_command("plan-not-latest", "only an issued report or the latest version can be withdrawn");
     }
@@ -71,6 +86,8 @@ struct request_effect {
     }
 
     void operator()(const move_request& move) const { (*this)(changes_for_move(all, move)); }
+
+    void operator()(const review_decision& one) const { record_decision(state, all, one, *source); }
 
     void record(plan_issue& one) const {
         if (one.entry == 0) one.entry = source->entry;
@@ -99,9 +116,11 @@ std::optional<refusal> check_register_command(const workshop& state, const act& 
     return std::visit(request_check{state, state.plan_history(), command.base}, std::get<register_request>(read).what);
 }
 
-std::optional<refusal> check_register_dates(const act& command, utc_seconds now) {
+std::optional<refusal> check_register_on_arrival(const act& command, utc_seconds now) {
     const auto read = read_register_request(command.set);
     const auto* request = std::get_if<register_request>(&read);
+    if (request != nullptr && std::holds_alternative<review_decision>(request->what) && !command.is_from_review)
+        return malformed_command("set.decide must come from the route decisions");
     if (request == nullptr || request->latest_date <= day_at(now, utc_offset_max)) return std::nullopt;
     return refuse_command("plan-future-date", request->latest_date + " is in the future");
 }
@@ -110,7 +129,8 @@ void apply_register_command(const workshop& state, plan_register& all, const act
     const auto request = std::get<register_request>(read_register_request(command.set));
     source.from = request.from;
     source.reason = request.reason;
-    std::visit(request_effect{state, all, std::make_shared<const change_source>(std::move(source)), request.utc_offset}, request.what);
+    std::visit(request_effect{state, all, std::make_shared<const change_source>(std::move(source)), request.utc_offset},
+        request.what);
 }
 
 void withdraw_all(plan_register& all, const plan_withdrawal& withdrawal) {

@@ -7,8 +7,9 @@ namespace sawt::planning {
 
 std::optional<refusal> check_register_command(const workshop& state, const act& command);
 
-// Refuses dates that have not begun in any time zone. Replay does not ask this, because it has no clock.
-std::optional<refusal> check_register_dates(const act& command, utc_seconds now);
+// Refuses dates that have not begun in any time zone, and decisions that a client wrote itself. Replay does not ask
+// this, because it has neither a clock nor the review's log.
+std::optional<refusal> check_register_on_arrival(const act& command, utc_seconds now);
 
 // The command must have passed its check. `all` is the register of `state`.
 void apply_register_command(const workshop& state, plan_register& all, const act& command, change_source source);

@@ -17,7 +17,7 @@ public:
     using json = nlohmann::json;
 
     std::variant<register_request, refusal> read(const json& set) {
-        allow(set, {"changes", "move", "approve", "issue", "withdraw", "from", "reason", "utc_offset"});
+        allow(set, {"changes", "move", "approve", "issue", "withdraw", "decide", "from", "reason", "utc_offset"});
         if (set.size() != 1 + set.count("from") + set.count("reason") + set.count("utc_offset"))
             fail(malformed_command("set must have one of changes, move, approve, issue and withdraw"));
         if (problem_) return *problem_;
@@ -29,6 +29,7 @@ public:
         if (set.contains("approve")) request_.what = read_approval(set["approve"]);
         if (set.contains("issue")) request_.what = read_report(set["issue"]);
         if (set.contains("withdraw")) request_.what = read_withdrawal(set["withdraw"]);
+        if (set.contains("decide")) request_.what = read_decision(set["decide"]);
         if (problem_) return *problem_;
         return std::move(request_);
     }
@@ -43,7 +44,8 @@ private:
     void allow(const json& object, std::initializer_list<const char*> members) {
         std::size_t known = 0;
         for (const char* name : members) known += object.count(name);
-        if (!object.is_object() || known != object.size()) fail(malformed_command("set must have only the documented members"));
+        if (!object.is_object() || known != object.size())
+            fail(malformed_command("set must have only the documented members"));
     }
 
     std::string text(const json& object, const std::string& name) {
@@ -53,26 +55,31 @@ private:
         return {};
     }
 
-    std::int64_t whole(const json& object, const std::string& name, std::int64_t least = 1, std::int64_t most = 0xFFFF'FFFF) {
+    std::int64_t whole(
+        const json& object, const std::string& name, std::int64_t least = 1, std::int64_t most = 0xFFFF'FFFF) {
         if (!object.contains(name)) return 0;
         const std::int64_t number = object[name].is_number_integer() ? object[name].get<std::int64_t>() : least - 1;
-        if (number < least || number > most) fail(malformed_command("set must have a whole number in its range as " + name));
+        if (number < least || number > most)
+            fail(malformed_command("set must have a whole number in its range as " + name));
         return number;
     }
 
     plan_value value(const std::string& given, value_type type) {
-        if (is_text(type) && is_too_long(given, type)) fail(refuse_command("plan-text-too-long", "a text is longer than its field allows"));
+        if (is_text(type) && is_too_long(given, type))
+            fail(refuse_command("plan-text-too-long", "a text is longer than its field allows"));
         if (auto typed = read_value(given, type)) return *std::move(typed);
         if (type >= value_type::month && type <= value_type::date) fail_date();
         if (type >= value_type::number && type <= value_type::whole)
-            fail(refuse_command("plan-bad-number", "a number has at most 12 digits, and 4 decimals in an indicator, 2 in funding and none in a cost or spending"));
+            fail(refuse_command("plan-bad-number",
+                "a number has at most 12 digits, and 4 decimals in an indicator, 2 in funding and none in a cost or spending"));
         fail(malformed_command("set must give each field a value of its type"));
         return {};
     }
 
     std::string words(const json& object, const std::string& name, value_type type, bool is_needed) {
         const std::string given = text(object, name);
-        if (is_needed && given.find_first_not_of(' ') == std::string::npos) fail(refuse_command("text-needed", name + " must not be empty"));
+        if (is_needed && given.find_first_not_of(' ') == std::string::npos)
+            fail(refuse_command("text-needed", name + " must not be empty"));
         return value_text(value(given, type));
     }
 
@@ -105,7 +112,8 @@ private:
         }
         if (problem_ || given["value"].is_null()) return {address, {}};
         const std::string typed = text(given, "value");
-        if (typed.empty()) return {address, is_answer(address.field) ? plan_value(std::in_place_type<std::string>) : plan_value()};
+        if (typed.empty())
+            return {address, is_answer(address.field) ? plan_value(std::in_place_type<std::string>) : plan_value()};
         if (has_date) request_.latest_date = std::max(request_.latest_date, address.key.substr(0, 10));
         if (address.field == property::objective && kind_of_subject(typed) != of_objective)
             fail(malformed_command("set.changes must give an objective by its id"));
@@ -152,7 +160,39 @@ private:
     withdraw_request read_withdrawal(const json& given) {
         allow(given, {"version", "report"});
         if (given.size() != 1) fail(malformed_command("set.withdraw must name a version or a report"));
-        return {static_cast<std::uint64_t>(whole(given, "version")), static_cast<std::uint64_t>(whole(given, "report"))};
+        return {
+            static_cast<std::uint64_t>(whole(given, "version")), static_cast<std::uint64_t>(whole(given, "report"))};
+    }
+
+    bool flag(const json& object, const std::string& name) {
+        if (object.contains(name) && object[name].is_boolean()) return object[name].get<bool>();
+        fail(malformed_command("set must have true or false as " + name));
+        return false;
+    }
+
+    review_decision read_decision(const json& given) {
+        allow(given,
+            {"review", "item", "check", "date", "votes", "ballots", "subject", "goes_ahead", "objective", "answers",
+                "cost", "accept"});
+        review_decision one{text(given, "review"), text(given, "item"), text(given, "check"), day(given, "date"),
+            static_cast<std::uint64_t>(whole(given, "votes", 0)),
+            static_cast<std::uint64_t>(whole(given, "ballots", 0)), text(given, "subject"), flag(given, "goes_ahead"),
+            text(given, "objective")};
+        one.is_accepted = flag(given, "accept");
+        if (given.contains("answers"))
+            for (const char* asked : {"what", "lead", "with", "step", "sign", "by"})
+                one.answers[asked] = text(given["answers"], asked);
+        if (given.contains("cost")) {
+            one.cost_above = parse_rational(text(given["cost"], "above"));
+            one.cost_upto = parse_rational(text(given["cost"], "upto"));
+        }
+        const bool needs_objective = !one.objective.empty() || (one.is_accepted && !one.answers.empty());
+        if (kind_of_subject(one.subject) != of_project ||
+            (needs_objective && kind_of_subject(one.objective) != of_objective))
+            fail(malformed_command("set.decide must name a project, and the objective of a new one"));
+        if (!one.is_accepted && request_.reason.empty())
+            fail(refuse_command("text-needed", "reason must not be empty"));
+        return one;
     }
 
     register_request request_;

@@ -21,7 +21,9 @@ struct withdraw_request {
 
 struct register_request {
     // The `entry` of a version is 0 for the plan as it is.
-    std::variant<std::vector<field_change>, move_request, approved_version, issued_report, withdraw_request> what;
+    std::variant<std::vector<field_change>, move_request, approved_version, issued_report, withdraw_request,
+        review_decision>
+        what;
     std::string from, reason;
     std::int64_t utc_offset = 0;
     std::string latest_date;  // of those that must not be in the future

@@ -67,7 +67,8 @@ field_address address_of_key(const plan_register& all, std::string_view key) {
     }
     address.field = property_named(name).value();
     if (rule_of(address.field).key == key_type::target) address.key = first_target_id;
-    if (address.field == property::reading) address.key = std::max(address.key, reading_in_month(row_at(all, address), address.key));
+    if (address.field == property::reading)
+        address.key = std::max(address.key, reading_in_month(row_at(all, address), address.key));
     return address;
 }
 
@@ -119,7 +120,8 @@ void update_released_fields(plan_register& all, const field_address& changed, en
     const std::string path = released_path(changed);
     if (path.empty()) return;
     plan_field& field = all.released_fields[released_target(changed.subject) + ":" + path];
-    if (std::string value = released_value(row_at(all, changed), changed); value != field.value) field = {std::move(value), entry};
+    if (std::string value = released_value(row_at(all, changed), changed); value != field.value)
+        field = {std::move(value), entry};
 }
 
 plan_register register_of(const plan_fields& fields, const std::string& prefix) {
@@ -147,7 +149,8 @@ void apply_released_plan(const workshop& state, plan_register& all, const act& c
         if (all.released_fields[key].value == text) continue;
         const field_address address = address_of_key(all, key);
         if (register_reader().is_on(row_at(all, address), property::removed))
-            record_change(all, {address.subject, property::removed, "", address.indicator, address.funding}, {}, shared);
+            record_change(
+                all, {address.subject, property::removed, "", address.indicator, address.funding}, {}, shared);
         record_change(all, address, value_of_released(address.field, text), shared);
         // Its clients expect a number back as they wrote it, such as "2.50".
         if (!text.empty()) all.released_fields[key] = {text, source.entry};

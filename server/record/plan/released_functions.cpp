@@ -58,7 +58,8 @@ strategy_plan as_of(strategy_plan plan, std::string_view month, utc_seconds end)
     const auto cut = [&](plan_details& details) {
         for (plan_indicator& one : details.indicators) {
             std::erase_if(one.readings, [&](const indicator_reading& each) { return each.month > month; });
-            if (std::erase_if(one.records, [&](const indicator_record& each) { return each.date.substr(0, 7) > month; }) > 0)
+            if (std::erase_if(
+                    one.records, [&](const indicator_record& each) { return each.date.substr(0, 7) > month; }) > 0)
                 planning::set_records(one, one.records);
         }
     };

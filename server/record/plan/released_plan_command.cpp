@@ -85,7 +85,8 @@ const field_rule* rule_for(std::string_view key) {
 // Here a number has at most two decimals, and a status is that of a source of funding.
 bool has_released_form(std::string_view value, value_type type) {
     if (type == value_type::status) return value == "committed" || value == "requested";
-    if (type == value_type::number) return has_released_form(value.substr(value.starts_with('-') ? 1 : 0), value_type::amount);
+    if (type == value_type::number)
+        return has_released_form(value.substr(value.starts_with('-') ? 1 : 0), value_type::amount);
     return planning::read_value(value, type).has_value();
 }
 

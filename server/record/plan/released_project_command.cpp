@@ -19,7 +19,8 @@ plan_value text_or_cleared(const nlohmann::json& text) {
     return plan_value(std::in_place_type<std::string>, words);
 }
 
-void edit_latest_news(plan_register& all, const std::string& subject, const nlohmann::json& news, const shared_source& source) {
+void edit_latest_news(
+    plan_register& all, const std::string& subject, const nlohmann::json& news, const shared_source& source) {
     std::string key;
     for (const project_update& step : read_timeline(subject_in(all, subject).own, {}))
         if (!step.news.empty()) key = step.key;
@@ -29,16 +30,20 @@ void edit_latest_news(plan_register& all, const std::string& subject, const nloh
         record_change(all, {subject, property::news_translation, key + language}, text_or_cleared(text), source);
 }
 
-void record_update(plan_register& all, const std::string& subject, const nlohmann::json& set, const shared_source& source) {
+void record_update(
+    plan_register& all, const std::string& subject, const nlohmann::json& set, const shared_source& source) {
     const std::string key = "#" + std::to_string(source->entry);
-    const auto record = [&](property field, plan_value value) { record_change(all, {subject, field, key}, std::move(value), source); };
+    const auto record = [&](property field, plan_value value) {
+        record_change(all, {subject, field, key}, std::move(value), source);
+    };
     const plan_value blank(std::in_place_type<std::string>);
     // The first update stays in the timeline even if its news is withdrawn.
     if (!set.contains("spent") && !set.contains("status") && read_timeline(subject_in(all, subject).own, {}).empty())
         record(property::status, text_or_cleared("not-started"));
     if (set.contains("status")) record(property::status, text_or_cleared(set["status"]));
     if (set.contains("spent"))
-        record(property::spent, set["spent"].is_null() ? blank : read_value(set["spent"].get<std::string>(), value_type::whole).value());
+        record(property::spent,
+            set["spent"].is_null() ? blank : read_value(set["spent"].get<std::string>(), value_type::whole).value());
     if (!set.contains("news")) return;
     if (set["news"].is_string()) return record(property::news, text_or_cleared(set["news"]));
     edit_latest_news(all, subject, set["news"], source);
@@ -91,7 +96,8 @@ project_edits edits_with_updates(const workshop& state, const item_state& it, co
     project_edits edits = round.edits;
     if (round.status != item_status::closed || state.plan_history().subjects.empty()) return edits;
     for (const auto& [position, subject] : current_subjects(state, it, round))
-        if (const register_row& row = subject_in(state.plan_history(), subject).own; !row.empty()) copy_updates(row, edits[position]);
+        if (const register_row& row = subject_in(state.plan_history(), subject).own; !row.empty())
+            copy_updates(row, edits[position]);
     return edits;
 }
 

@@ -41,7 +41,8 @@ bool may_be_asked_for(const workshop& state, const plan_register& all, const eve
     constexpr std::size_t kept_max = 300, large_room = 2000;
     constexpr utc_seconds quiet = 600, quiet_in_large_room = 6 * 3600;
     if (all.room_plans.size() >= kept_max || state.items().empty()) return false;
-    if (at - all.current_run.since >= (state.participants().size() > large_room ? quiet_in_large_room : quiet)) return true;
+    if (at - all.current_run.since >= (state.participants().size() > large_room ? quiet_in_large_room : quiet))
+        return true;
     const bool is_ballot = !std::holds_alternative<act>(next) && !std::holds_alternative<participant_joined>(next);
     return !is_ballot && !all.edits.empty() && all.edits.back().first > all.current_run.first;
 }
@@ -57,11 +58,12 @@ void keep_room_plan(const workshop& state, plan_register& all, const event& next
     if (is_needed || may_be_asked_for(state, all, next, at)) {
         bool has_unrevealed = false;
         room_plan run{all.current_run.first, state.last() - 1, all.current_run.since};
-        run.revealed = std::make_shared<const strategy_plan>(room_plan_of(state, [&](const item_state& it, const vote_round& round) {
-            const bool is_revealed = round.revealed && !it.is_hidden(round);
-            has_unrevealed = has_unrevealed || !is_revealed;
-            return is_revealed;
-        }));
+        run.revealed = std::make_shared<const strategy_plan>(
+            room_plan_of(state, [&](const item_state& it, const vote_round& round) {
+                const bool is_revealed = round.revealed && !it.is_hidden(round);
+                has_unrevealed = has_unrevealed || !is_revealed;
+                return is_revealed;
+            }));
         run.whole = has_unrevealed ? std::make_shared<const strategy_plan>(room_plan_of(state, {})) : run.revealed;
         if (is_needed || !run.whole->objectives.empty()) all.room_plans.push_back(std::move(run));
     }

@@ -16,7 +16,8 @@ rational at_least_zero(const rational& value) { return value > 0 ? value : ratio
 
 cost_band sum(const std::optional<cost_band>& total, const cost_band& cost) {
     if (!total) return cost;
-    return {total->above + cost.above, total->upto && cost.upto ? std::optional<rational>(*total->upto + *cost.upto) : std::nullopt};
+    return {total->above + cost.above,
+        total->upto && cost.upto ? std::optional<rational>(*total->upto + *cost.upto) : std::nullopt};
 }
 
 void add_project(strategy_plan& plan, const plan_project& one) {
@@ -32,6 +33,8 @@ void add_project(strategy_plan& plan, const plan_project& one) {
     if (one.cost) totals.cost = sum(totals.cost, one.is_active() ? *one.cost : cost_band{0, rational(0)});
     if (!one.cost && one.is_active()) ++totals.uncosted;
     if (one.status() == project_status::done) ++totals.done;
+    if (one.status() == project_status::not_started) ++totals.not_started;
+    if (one.status() == project_status::in_progress) ++totals.in_progress;
     if (is_overdue(one, plan.today)) ++totals.overdue;
 }
 
@@ -41,12 +44,14 @@ void add_project(strategy_plan& plan, const plan_project& one) {
 funding_status funding_of(const plan_project& project) {
     using summing::at_least_zero;
     funding_status status;
-    for (const funding_source& one : project.details.funding) (one.is_committed ? status.committed : status.requested) += one.amount;
+    for (const funding_source& one : project.details.funding)
+        (one.is_committed ? status.committed : status.requested) += one.amount;
     if (project.status() == project_status::dropped) {
         status.requested = 0;
         status.needed.upto = 0;
     } else if (const auto& cost = project.cost) {
         status.needed.above = at_least_zero(cost->above - status.committed);
+        status.unrequested = at_least_zero(status.needed.above - status.requested);
         if (cost->upto) status.needed.upto = at_least_zero(*cost->upto - status.committed);
         if (cost->upto) status.surplus = at_least_zero(status.committed - *cost->upto);
     }
@@ -61,6 +66,7 @@ funding_status funding_of(const strategy_plan& plan) {
         total.committed += one.committed;
         total.requested += one.requested;
         total.surplus += one.surplus;
+        total.unrequested += one.unrequested;
         total.needed = summing::sum(total.needed, one.needed);
     });
     return total;
@@ -72,18 +78,27 @@ void planning::add_totals(strategy_plan& plan) {
     if (plan.dropped_projects > 0) plan.remaining_cost = plan.totals.cost;
 }
 
+plan_totals subtotals_of(const plan_objective& objective) {
+    strategy_plan alone;
+    alone.objectives.push_back(objective);
+    planning::add_totals(alone);
+    return alone.totals;
+}
+
 void planning::add_project_gaps(strategy_plan& plan, const workshop& state) {
     using kind = plan_loose_end::kind;
     if (!plan.expects_projects) return;
     std::vector<plan_loose_end> gaps;
     for (const plan_objective& one : plan.objectives)
-        if (one.projects.empty() && one.annulled.empty() && !one.is_dropped_by_room) gaps.push_back({kind::no_project, one.text});
+        if (one.projects.empty() && one.annulled.empty() && !one.is_dropped_by_room)
+            gaps.push_back({kind::no_project, one.text});
     for_each_project(plan, [&](const plan_project& one) {
         if (!one.is_active() || one.origin == project_origin::budget_vote) return;
         const item_state* work = state.find(one.item);
         if (one.lead.empty()) gaps.push_back({kind::no_lead, project_name(one)});
         if (one.by.empty()) gaps.push_back({kind::no_date, project_name(one)});
-        if (!one.cost && (work == nullptr || nlohmann::json::parse(work->plan.params, nullptr, false).contains("costs")))
+        if (!one.cost &&
+            (work == nullptr || nlohmann::json::parse(work->plan.params, nullptr, false).contains("costs")))
             gaps.push_back({kind::no_cost, project_name(one)});
     });
     const auto place = std::find_if(plan.open.begin(), plan.open.end(),

@@ -13,11 +13,13 @@ namespace {
 using update_order = std::pair<std::string, entry_number>;
 
 // Calls `visit` with the order, key and change of each update that has a value for this field.
-template <class Visit> void for_each_update(const register_row& project, property field, const register_reader& at, Visit visit) {
+template <class Visit>
+void for_each_update(const register_row& project, property field, const register_reader& at, Visit visit) {
     for (const auto& [key, changes] : history_of(project, field)) {
         const plan_change* change = at.find(changes);
         if (change == nullptr || is_cleared(change->value)) continue;
-        const update_order order{at.day_of(key, changes), (key.starts_with('#') ? changes.front() : *change).source->entry};
+        const update_order order{
+            at.day_of(key, changes), (key.starts_with('#') ? changes.front() : *change).source->entry};
         if (at.covers(order.first)) visit(order, key, *change);
     }
 }
@@ -53,7 +55,8 @@ local_text read_news(const register_row& project, const std::string& key, const 
     bool is_withdrawn = false;
     for (const plan_change* later = news; later != changes.data() + changes.size(); ++later) {
         is_withdrawn = later->value != news->value && (is_withdrawn || is_cleared(later->value));
-        if (later->value != news->value) until_rewritten.entry = std::min(until_rewritten.entry, later->source->entry - 1);
+        if (later->value != news->value)
+            until_rewritten.entry = std::min(until_rewritten.entry, later->source->entry - 1);
     }
     text.by_language.emplace_back("", is_withdrawn ? std::string(hidden_text_mark) : value_text(news->value));
     if (is_withdrawn) return text;
@@ -69,7 +72,8 @@ local_text read_news(const register_row& project, const std::string& key, const 
 
 project_status read_status(const register_row& project, const register_reader& at) {
     const plan_value* status = latest_update(project, property::status, at);
-    return enum_named(status == nullptr ? "" : value_text(*status), project_status::dropped).value_or(project_status::not_started);
+    return enum_named(status == nullptr ? "" : value_text(*status), project_status::dropped)
+        .value_or(project_status::not_started);
 }
 
 std::optional<std::uint64_t> read_spent(const register_row& project, const register_reader& at) {
@@ -80,15 +84,18 @@ std::vector<project_update> read_timeline(const register_row& project, const reg
     std::multimap<update_order, project_update> steps;
     std::set<std::string_view> keys;
     for (const property field : {property::status, property::news, property::spent})
-        for_each_update(project, field, at, [&](const update_order& order, const std::string& key, const plan_change& change) {
-            if (!keys.insert(key).second) return;
-            steps.emplace(order, project_update{order.second, time_of_update(order.first, *change.source, at.utc_offset), {},
-                read_news(project, key, at), key.starts_with('#') ? "" : key, key});
-        });
+        for_each_update(
+            project, field, at, [&](const update_order& order, const std::string& key, const plan_change& change) {
+                if (!keys.insert(key).second) return;
+                steps.emplace(order,
+                    project_update{order.second, time_of_update(order.first, *change.source, at.utc_offset), {},
+                        read_news(project, key, at), key.starts_with('#') ? "" : key, key});
+            });
     std::vector<project_update> timeline;
     for (auto& [order, step] : steps) {
         const project_status before = timeline.empty() ? project_status::not_started : timeline.back().status;
-        step.status = enum_named(at.text(project, property::status, step.key), project_status::dropped).value_or(before);
+        step.status =
+            enum_named(at.text(project, property::status, step.key), project_status::dropped).value_or(before);
         if (timeline.empty() || !step.news.empty() || step.status != before) timeline.push_back(std::move(step));
     }
     return timeline;
@@ -96,9 +103,12 @@ std::vector<project_update> read_timeline(const register_row& project, const reg
 
 std::vector<spending_record> read_spending(const register_row& project, const register_reader& at) {
     std::multimap<update_order, spending_record> ordered;
-    for_each_update(project, property::spent, at, [&](const update_order& order, const std::string&, const plan_change& change) {
-        ordered.emplace(order, spending_record{time_of_update(order.first, *change.source, at.utc_offset), whole_amount(&change.value)});
-    });
+    for_each_update(
+        project, property::spent, at, [&](const update_order& order, const std::string&, const plan_change& change) {
+            ordered.emplace(order,
+                spending_record{
+                    time_of_update(order.first, *change.source, at.utc_offset), whole_amount(&change.value)});
+        });
     std::vector<spending_record> all;
     all.reserve(ordered.size());
     for (const auto& one : ordered) all.push_back(one.second);

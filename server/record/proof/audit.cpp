@@ -189,7 +189,8 @@ bool audit::fold(entry_number place, std::string_view line, const hash& leaf) {
 
     if (times_.empty() || what.at > times_.back().second) times_.emplace_back(place, what.at);
     if (bears_on_a_vote(did)) last_vote_ = place;
-    if (did.done == deed::project || did.done == deed::plan || did.done == deed::plan_register) project_updates_.push_back(place);
+    if (did.done == deed::project || did.done == deed::plan || did.done == deed::plan_register)
+        project_updates_.push_back(place);
     if (told_) told_(what, did);
     if (did.repeats != 0) count_one(counts_.repeats, place);
     if (did.refused) {

@@ -228,7 +228,8 @@ private:
             const bool is_objective = !needs_adoption || !annulled.empty() || has_chosen;
             if (!is_objective && table.projects.empty()) continue;
             if (!is_objective)
-                for (const plan_project& one : table.projects) leave(plan_loose_end::kind::no_objective, project_name(one));
+                for (const plan_project& one : table.projects)
+                    leave(plan_loose_end::kind::no_objective, project_name(one));
             auto& all = is_objective ? plan_.objectives : plan_.not_adopted;
             auto same = std::find_if(
                 all.begin(), all.end(), [&](const plan_objective& one) { return one.text == table.theme->text; });
@@ -371,6 +372,12 @@ bool is_overdue(const plan_project& project, std::string_view today) {
     return is_expected && !project.is_void && !project.by.empty() && project.by < today.substr(0, project.by.size());
 }
 
-strategy_plan room_plan_of(const workshop& of, const round_filter& admits) { return planner(of, admits).make(); }
+strategy_plan room_plan_of(const workshop& of, const round_filter& admits) {
+    if (of.plan().review_of.code.empty()) return planner(of, admits).make();
+    // A review has no plan of its own, so that no project is counted twice.
+    strategy_plan none;
+    none.attendance = attendance_of(of);
+    return none;
+}
 
 }  // namespace sawt

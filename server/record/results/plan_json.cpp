@@ -84,6 +84,7 @@ json cost_json(const cost_band& cost) {
 void add_register_members(json& to, const plan_project& project) {
     to["subject"] = project.subject;
     if (project.origin != project_origin::working_group) to["origin"] = to_text(project.origin);
+    if (project.selected_by) to["by_review"] = project.selected_by->date;
     if (project.is_taken_up) to["taken_up"] = true;
     if (!project.changed_answers.empty()) to["changed"] = project.changed_answers;
     if (!project.approved) return;

@@ -110,8 +110,8 @@ private:
         const project_answers shown = shown_answers(round, id, written_[round.number - 1][id]);
         const auto edit = round.edits.find(id);
         matched_options found;
-        found.is_retitled =
-            edit != round.edits.end() && (edit->second.title_entry != 0 || edit->second.hidden_answers.contains("what"));
+        found.is_retitled = edit != round.edits.end() &&
+            (edit->second.title_entry != 0 || edit->second.hidden_answers.contains("what"));
         const auto stated_id = stated_project_id(round, id);
         for (const ballot_option& one : options_from(round, id)) {
             const bool is_same = stated_id ? stated_id == one.carried->id && !shown.empty()
@@ -119,10 +119,12 @@ private:
             (is_same ? found.same : found.replaced).push_back(one);
         }
         const auto subject = [&](std::uint64_t own_id) {
-            return "project/" + carried_key({it_.plan.id, round.number, {}}, id) + (own_id == 1 ? "" : "_" + std::to_string(own_id));
+            return "project/" + carried_key({it_.plan.id, round.number, {}}, id) +
+                (own_id == 1 ? "" : "_" + std::to_string(own_id));
         };
         found.subjects.current = subject(stated_id.value_or(found.replaced.empty() || shown.empty() ? 1 : 0));
-        found.subjects.voted_on = found.replaced.empty() ? found.subjects.current : subject(found.replaced.front().carried->id);
+        found.subjects.voted_on =
+            found.replaced.empty() ? found.subjects.current : subject(found.replaced.front().carried->id);
         return found;
     }
 
@@ -330,7 +332,8 @@ local_text project_name(const plan_project& project) {
     return {{{"", project.id}}};
 }
 
-position_subjects subjects_at(const workshop& of, const item_state& it, const vote_round& round, const std::string& position) {
+position_subjects subjects_at(
+    const workshop& of, const item_state& it, const vote_round& round, const std::string& position) {
     return project_collector(of, it, {}).subjects(round, position);
 }
 
@@ -339,7 +342,8 @@ std::map<std::string, std::string> current_subjects(const workshop& of, const it
     project_collector collector(of, it, admits_all);
     std::map<std::string, std::string> all;
     for (const std::string& table : it.plan.option_ids)
-        for (const char* place : {"-1", "-2", "-3"}) all[table + place] = collector.subjects(round, table + place).current;
+        for (const char* place : {"-1", "-2", "-3"})
+            all[table + place] = collector.subjects(round, table + place).current;
     return all;
 }
 

@@ -39,7 +39,8 @@ local_text project_name(const plan_project& project);
 struct position_subjects {
     std::string current, voted_on;
 };
-position_subjects subjects_at(const workshop& of, const item_state& it, const vote_round& round, const std::string& position);
+position_subjects subjects_at(
+    const workshop& of, const item_state& it, const vote_round& round, const std::string& position);
 
 // The current ones of a whole round, by position.
 std::map<std::string, std::string> current_subjects(const workshop& of, const item_state& it, const vote_round& round);

@@ -318,7 +318,7 @@ enum class source : std::uint8_t { people, log };
 
 const std::initializer_list<std::string_view> agenda_members = {"sawt", "title", "languages", "sample", "groups",
     "settings", "letterhead", "items", "rehearsal_of", "branding", "outdated", "originals", "translations", "previous",
-    "head_count"};
+    "head_count", "review_of"};
 
 std::vector<item> read_items(const node& list, const agenda& head, source of) {
     std::vector<item> all;
@@ -374,6 +374,7 @@ agenda read_whole(const node& from, source of) {
     if (const auto texts = from.maybe("translations")) change_translations(*texts, all.translations);
     if (const auto ranking = from.maybe("previous")) all.previous = read_previous(*ranking);
     if (const auto count = from.maybe("head_count")) all.head_count = count->whole(0, head_count_max);
+    if (const auto reviewed = from.maybe("review_of")) all.review_of = read_reviewed_plan(*reviewed);
     if (of == source::people) check_weights(all.groups);
     all.items = read_items(from.at("items"), all, of);
     if (auto problem = survey_problem(all)) throw *std::move(problem);
@@ -388,6 +389,8 @@ agenda read_changed(const node& from, agenda all) {
     if (const auto sample = from.maybe("sample")) all.sample = sample->yes_or_no();
     if (const auto original = from.maybe("rehearsal_of"); original && workshop_code(*original) != all.rehearsal_of)
         refuse(original->path, "cannot be changed after the workshop is created");
+    if (const auto reviewed = from.maybe("review_of"); reviewed && read_reviewed_plan(*reviewed) != all.review_of)
+        refuse(reviewed->path, "cannot be changed after the workshop is created");
     all.sample = all.sample || !all.rehearsal_of.empty();
     if (const auto list = from.maybe("groups")) all.groups = groups(*list);
     if (const auto rules = from.maybe("settings")) {

@@ -103,6 +103,8 @@ branding read_branding(const node& from);
 // An empty object gives an empty ranking.
 previous_ranking read_previous(const node& from);
 
+reviewed_plan read_reviewed_plan(const node& from);
+
 // Sets `runoff_of` and `based_on`.
 void read_links(const node& from, item& vote);
 

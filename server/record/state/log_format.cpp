@@ -107,6 +107,7 @@ bool agenda_item_needs_version_5(const nlohmann::json& item) {
 }
 
 std::uint32_t format_for_agenda(const nlohmann::json& file) {
+    if (file.contains("review_of")) return 8;
     if (file.contains("head_count")) return 7;
     if (const auto items = file.find("items"); items != file.end())
         if (std::any_of(items->begin(), items->end(), needs_version_7)) return 7;

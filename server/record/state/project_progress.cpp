@@ -100,7 +100,9 @@ std::optional<refusal> check_progress(const workshop& state, const item_state& i
         return malformed_command("set.spent must be a string of digits, or null");
     if (!set.contains("news")) return std::nullopt;
     const bool is_new = set["news"].is_string();
-    return check_news(set["news"], is_new ? std::vector<project_update>{} : planning::timeline_at_position(state, it, round, project), state.plan());
+    return check_news(set["news"],
+        is_new ? std::vector<project_update>{} : planning::timeline_at_position(state, it, round, project),
+        state.plan());
 }
 
 bool has_progress(const item_state& it) {

@@ -383,7 +383,10 @@ void workshop::take_deed(const act& done, const moment& at, applied& into) {
                     one->added = done.what == deed::add ? at.number : 0;
             break;
         case deed::agenda: take_agenda(done, into); break;
-        case deed::reset: apply_reset(done, at.number, into); planning::withdraw_all(register_, {at.number, at.at}); break;
+        case deed::reset:
+            apply_reset(done, at.number, into);
+            planning::withdraw_all(register_, {at.number, at.at});
+            break;
         case deed::update: apply_update(done, *it); break;
         case deed::role: apply_role(done, *it, into); break;
         case deed::plan: planning::apply_released_plan(*this, register_, done, {at.number, at.at}); break;

@@ -80,7 +80,10 @@ export async function entersPeriod(desk, { date, readings = [], projects = {}, n
       await desk.fills(`[data-form="progress"] [data-indicator]:nth-of-type(${at + 1}) ${field('reading')}`, value);
   for (const [number, { status, spent, news }] of Object.entries(projects)) {
     const row = `[data-progress-project="${number}"]`;
-    if (status) await desk.picks(`${row} ${field('plan-status')}`, status);
+    await seesCount(desk, row, 1);
+    const radio = `${row} ${act(`status-${status}`)}`;
+    if (await countOf(desk, radio)) await desk.click(radio);
+    else if (status) await desk.picks(`${row} ${field('plan-status')}`, status);
     if (spent) await desk.fills(`${row} ${field('project-spent')}`, spent);
     if (news) await desk.fills(`${row} ${field('project-news')}`, news);
   }

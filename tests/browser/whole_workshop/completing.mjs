@@ -38,6 +38,9 @@ async function approveAndRevise({ desk, screens }) {
   await screens.lookAt('console', desk.page, 'an added project in Plan');
   await plan.opensSection(desk, 'versions');
   await screens.lookAt('console', desk.page, 'the versions in Plan');
+  await plan.opensSection(desk, 'reviews');
+  await desk.page.raw.waitForSelector('[data-section="reviews"] fieldset p:not(:empty)');
+  await screens.lookAt('console', desk.page, 'the review in Plan');
   await entersMode(desk, 'present');
 }
 

@@ -6,7 +6,7 @@ import { joinFacts } from '../components/format.js';
 import { Note } from '../components/text.jsx';
 import { usePlan } from './context.js';
 import { textIn } from './register.js';
-import { figureText, isolated, keyOf } from './wording.js';
+import { citationText, figureText, isolated, keyOf } from './wording.js';
 
 /** @import {Difference} from '../../shared/register_types.d.ts' */
 
@@ -30,14 +30,16 @@ function DifferenceCard({ difference }) {
       is in LABELS || is === 'measure'
         ? t('strategy_change', { before: before || t('plan_missing'), after: after || t('plan_missing') })
         : before || after,
-    reasons = causes.map(({ from, reason }) =>
-      joinFacts(dateText(i18n, from), isolated(reason) || t('strategy_no_reason')),
+    reasons = causes.map(({ from, reason, review }) =>
+      review
+        ? citationText(i18n, review.decision)
+        : joinFacts(dateText(i18n, from), isolated(reason) || t('strategy_no_reason')),
     );
   return (
     <div class="card plan-row" data-difference={is}>
       <b>{joinFacts(inDigits(number, i18n.digits), isolated(textIn(i18n, indicator_name) || textIn(i18n, title)))}</b>
       <p>{joinFacts(t(LABELS[is] ?? `strategy_is_${keyOf(is)}`), change)}</p>
-      <Note text={by_room && t('strategy_by_room')} />
+      <Note text={by_room && causes.length === 0 && t('strategy_by_room')} />
       {[...new Set(reasons)].map((text) => (
         <Note key={text} text={text} />
       ))}

@@ -4,6 +4,7 @@ import { useState } from 'preact/hooks';
 import { ButtonRow } from '../components/button.jsx';
 import { Checkbox, SelectField, TextField } from '../components/fields.jsx';
 import { joinFacts } from '../components/format.js';
+import { ErrorText } from '../components/text.jsx';
 import { usePlan } from './context.js';
 import { isProgress } from './period.js';
 import { isWorded, readTyped, typedNumber, valueText } from './typed_value.js';
@@ -116,7 +117,7 @@ export function PlanField(props) {
   );
 }
 
-/** @param {FieldProps & {options: [value: string, label: string][], act?: string}} props an option's `data-act` is `act` and its value */
+/** @param {FieldProps & {options: [value: string, label: string][], act?: string}} props with `act`, they are radio buttons whose `data-act` is `act` and their value */
 export function PlanSelect(props) {
   const { at, label, hint, hold, fallback = '', options, act } = props,
     { store } = usePlan(),
@@ -129,21 +130,27 @@ export function PlanSelect(props) {
       { ...at, value: saved === null && value === fallback ? null : value },
       { label, hold, summary: [describe(saved ?? fallback), describe(value)] },
     );
+  const chosen = draft?.typed ?? store.valueAt(at) ?? fallback;
   return (
     <div class="field" data-plan-field={at.field}>
-      <SelectField
-        {...labelling(props)}
-        {...{ hint, onChange }}
-        options={[]}
-        error={draft?.problem}
-        value={draft?.typed ?? store.valueAt(at) ?? fallback}
-      >
-        {options.map(([value, text]) => (
-          <option key={value} value={value} data-act={act && act + value}>
-            {text}
-          </option>
-        ))}
-      </SelectField>
+      {act ? (
+        <div role="radiogroup" aria-label={label}>
+          {options.map(([value, text]) => (
+            <Checkbox
+              key={value}
+              type="radio"
+              name={act}
+              act={act + value}
+              label={text}
+              checked={value === chosen}
+              onChange={() => onChange(value)}
+            />
+          ))}
+          <ErrorText>{draft?.problem}</ErrorText>
+        </div>
+      ) : (
+        <SelectField {...labelling(props)} {...{ hint, onChange, options }} error={draft?.problem} value={chosen} />
+      )}
       <Conflict {...{ at, describe }} />
     </div>
   );

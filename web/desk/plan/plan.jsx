@@ -9,6 +9,8 @@ import { isProgress } from './period.js';
 import { ProgressForm } from './progress.jsx';
 import { PlanProvider } from './provider.jsx';
 import { STRATEGY, detachedSubjects, partsOf } from './register.js';
+import { ReviewedPlan } from './reviewed_plan.jsx';
+import { ReviewsSection } from './reviews.jsx';
 import { GovernanceSection, ObjectiveSection, ProjectSection, UnattachedSection, VisionSection } from './sections.jsx';
 import { SendPanel } from './send_panel.jsx';
 import { Recovered, UnsavedList } from './unsaved.jsx';
@@ -35,6 +37,7 @@ const sectionsOf = ({ t, i18n, register }, onOpen) => [
   { id: 'governance', title: t('strategy_section_governance'), content: <GovernanceSection /> },
   { id: 'versions', title: t('strategy_section_versions'), content: <VersionsSection /> },
   { id: 'progress', title: t('strategy_section_progress'), content: <ProgressForm /> },
+  { id: 'reviews', title: t('strategy_section_reviews'), content: <ReviewsSection onOpen={onOpen} /> },
   ...(detachedSubjects(register).length > 0
     ? [{ id: 'unattached', title: t('strategy_section_unattached'), content: <UnattachedSection /> }]
     : []),
@@ -46,6 +49,7 @@ export function Plan() {
     store = planStoreOf(desk);
   useEffect(() => void store.flush(), [store, ui.link.phase]);
   useEffect(() => void store.refresh(), [store, state.entry]);
+  if (state.workshop?.review_of) return <ReviewedPlan code={state.workshop.review_of} />;
   return (
     <PlanProvider as="main" store={store} access={{ code, keys: { facilitator: key } }}>
       <Editor />
@@ -56,7 +60,7 @@ export function Plan() {
 function Editor() {
   const { t, state } = useDesk(),
     plan = usePlan(),
-    [chosen, setChosen] = useState(STRATEGY),
+    [chosen, setChosen] = useState(() => new URLSearchParams(location.search).get('section') ?? STRATEGY),
     sections = sectionsOf(plan, setChosen);
   // A project that has just left the plan waits under its objective.
   const parent = plan.register.objectives.find(({ projects }) => projects.some(({ id }) => id === chosen)),

@@ -86,7 +86,10 @@ export function ProjectProgress({ project, dated, date, is_focused, onSave }) {
     [is_open, setOpen] = useState(() =>
       store.drafts().some((one) => one.hold === 'correction' && isSameRow(one.at, at)),
     );
-  useLayoutEffect(() => void (is_focused && body.current?.querySelector('select')?.focus()), [is_focused]);
+  useLayoutEffect(
+    () => void (is_focused && body.current?.querySelector(/** @type {'input'} */ ('input:checked'))?.focus()),
+    [is_focused],
+  );
   const title = titleOf(i18n, project),
     status = statusOn(project, date),
     [cost, approved] = [(dated ?? project).cost, dated?.approved?.cost].map((one) => one && costText(i18n, one)),
@@ -112,7 +115,7 @@ export function ProjectProgress({ project, dated, date, is_focused, onSave }) {
           <PlanSelect
             {...cell('track_state')}
             at={{ ...at, field: 'status' }}
-            act="status-"
+            act={is_focused ? 'status-' : undefined}
             fallback={status}
             options={statusOptions(i18n)}
           />

@@ -67,7 +67,7 @@ export const indicatorsOf = (register) =>
 export const writingLanguage = ({ fields }) => fields.find(({ field }) => field === 'language')?.value ?? '';
 
 /** Documents translate a text paragraph by paragraph, without list marks. @param {Register} register @returns {string[]} */
-export function printedTexts({ fields, detached, revisions, versions, reports }) {
+export function printedTexts({ fields, detached, revisions, versions, reports, decisions }) {
   const removed = fields.filter(({ field, value }) => field === 'removed' && value === 'on');
   // An approved version may still print what has left the plan.
   const isPrinted = (/** @type {Row} */ row) =>
@@ -75,6 +75,7 @@ export function printedTexts({ fields, detached, revisions, versions, reports })
   const texts = [
     ...fields.filter((one) => PRINTED.includes(one.field) && isPrinted(one)).map(({ value }) => value),
     ...revisions.flatMap(({ causes }) => causes.map(({ reason }) => reason)),
+    ...decisions.flatMap(({ reason, decision }) => [reason, ...PRINTED.map((field) => decision.answers?.[field])]),
     ...versions.map(({ body }) => body),
     ...[...versions, ...reports].map(({ withdrawn }) => withdrawn?.reason),
   ];

@@ -28,7 +28,8 @@ const UNQUOTED = [
   'removed',
   'committed',
 ];
-const CHAPTERS = ['analysis', 'framework', 'open_issues', 'signatures', 'participants', 'unselected', 'originals'];
+const CHAPTERS = ['analysis', 'framework', 'open_issues', 'signatures', 'participants', 'unselected'];
+const EXTRA_CHAPTERS = ['ideas', 'originals'];
 
 /** @param {{children: Children}} props */
 function Decided({ children }) {
@@ -149,6 +150,7 @@ export function ProjectSection({ project }) {
         {joinFacts(
           t(`strategy_origin_${keyOf(origin)}`),
           taken_up && origin !== 'organisers' && t('strategy_taken_up'),
+          project.selected_by && t('strategy_selected_by_review'),
           status === 'dropped' && t(dropped_by_room ? 'strategy_dropped_by_room' : 'track_status_dropped'),
         )}
       </p>
@@ -192,12 +194,12 @@ export function GovernanceSection() {
       />
       <fieldset class="plain field">
         <legend>{t('strategy_chapters')}</legend>
-        {CHAPTERS.map((name) => (
+        {[...CHAPTERS, ...EXTRA_CHAPTERS].map((name) => (
           <PlanSwitch
             key={name}
             at={{ subject: STRATEGY, field: 'chapter', key: name }}
             label={t(`strategy_chapter_${name}`)}
-            is_default={name !== 'originals'}
+            is_default={CHAPTERS.includes(name)}
           />
         ))}
       </fieldset>

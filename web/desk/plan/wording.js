@@ -6,7 +6,7 @@ import { joinFacts } from '../components/format.js';
 import { statusText } from '../projects/progress.js';
 import { textIn } from './register.js';
 
-/** @import {Bound, Figure, Objective, Project, Reading, Version} from '../../shared/register_types.d.ts' */
+/** @import {Bound, Decision, Figure, Indicator, Objective, Project, Reading, Version} from '../../shared/register_types.d.ts' */
 
 /** @param {string} text */
 export const isolated = (text) => text && `\u2068${text}\u2069`;
@@ -53,3 +53,25 @@ export const titleOf = (i18n, part) =>
 /** @param {I18n} i18n @param {Version} version */
 export const versionText = (i18n, { number, date }) =>
   i18n.t('strategy_version', { number, date: dateText(i18n, date) });
+
+/** Whether it meets only its revised target. @param {Indicator} indicator */
+export const isEased = ({ assessment, approved }) =>
+  assessment.verdict === 'met' && !!approved?.assessment.target && approved.assessment.verdict !== 'met';
+
+/** '' until there is a verdict. @param {I18n} i18n @param {Indicator} indicator */
+export function verdictText({ t }, indicator) {
+  const { verdict } = indicator.assessment;
+  if (verdict === 'none' || verdict === 'not-due') return '';
+  if (isEased(indicator)) return t('strategy_revised_met');
+  return t(
+    verdict === 'met' && indicator.kind === 'milestone' ? 'strategy_reached' : `strategy_verdict_${keyOf(verdict)}`,
+  );
+}
+
+/** The vote behind a review's decision. @param {I18n} i18n @param {Decision} decision */
+export const citationText = (i18n, { date, votes, ballots, check }) =>
+  joinFacts(
+    i18n.t('strategy_review_of', { date: dateText(i18n, date) }),
+    ballots > 0 && i18n.t('strategy_decision_votes', { votes, ballots }),
+    i18n.t('strategy_decision_check', { check }),
+  );

@@ -202,7 +202,7 @@ function createDay(state, passed) {
 
   /** Where working groups wrote projects, the day ends with the plan. @param {Item} item @returns {Step | null} */
   function leave(item) {
-    const has_plan = items.some((each) => isByTables(each) && each.status === 'closed');
+    const has_plan = !state.workshop?.review_of && items.some((each) => isByTables(each) && each.status === 'closed');
     return onward(item) ?? (has_plan && state.stage.view !== 'plan' ? { do: 'plan', item: item.id } : null);
   }
 

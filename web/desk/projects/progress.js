@@ -19,7 +19,7 @@ export const isTracked = (state) => itemsInOrder(state).some((item) => hasProgre
 
 /** The finished group work whose projects can be tracked. @param {State} state */
 export const trackableItem = (state) =>
-  itemsInOrder(state).find((item) => isByTables(item) && item.status === 'closed');
+  itemsInOrder(state).find((item) => isByTables(item) && item.status === 'closed' && !state.workshop?.review_of);
 
 /** Whether tracked projects belong to this vote's winners, so that another result would separate them from the plan. @param {State} state @param {Item} vote */
 export const wouldOrphan = (state, vote) =>

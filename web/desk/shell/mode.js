@@ -16,7 +16,7 @@ export function modesOf({ state, ui }) {
       ? item.status !== 'waiting' || item.round > 1
       : ['priorities', 'funding'].includes(roleOf(item) ?? '') && item.stands !== undefined,
   );
-  return MODES.filter((mode) => mode !== 'plan' || has_objectives || ui.mode === mode);
+  return MODES.filter((mode) => mode !== 'plan' || has_objectives || state.workshop?.review_of || ui.mode === mode);
 }
 
 export const firstMode = () =>
@@ -25,6 +25,7 @@ export const firstMode = () =>
 /** @param {Mode} mode */
 export function rememberMode(mode) {
   const url = new URL(location.href);
+  if (mode !== 'plan') url.searchParams.delete('section');
   if (mode === 'present') url.searchParams.delete('mode');
   else url.searchParams.set('mode', mode);
   history.replaceState(history.state, '', url);

@@ -131,7 +131,8 @@ export const outcomeKey = (item) => `${item.id}/${standingRound(item)}`;
 export const canLock = ({ workshop, room }) => workshop?.admission !== 'cards' || room.locked === true;
 
 /** Whether this day comes to a plan: tables write down projects in it. @param {State} state */
-export const hasPlan = (state) => state.stage.plan === true || Object.values(state.items).some(isByTables);
+export const hasPlan = (state) =>
+  !state.workshop?.review_of && (state.stage.plan === true || Object.values(state.items).some(isByTables));
 
 /** Votes that are open while the projector shows something else. @param {State} state */
 export const leftOpen = (state) =>

@@ -1,0 +1,64 @@
+// Projects that were replaced, hidden or chosen by a budget vote, in the plan's register.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { poll } from '../support/agenda.mjs';
+import { readJson } from '../support/http.mjs';
+import {
+  changesOf,
+  FIRST_DAY,
+  plannedDay,
+  projectsOf,
+  readRegister,
+  record,
+  replaceLastProject,
+  unanimous,
+} from './register.mjs';
+
+const titled = (plan, title) => projectsOf(plan).find(({ what }) => what[''] === title);
+
+test('a replaced project leaves its content behind, and moving it replaces nothing', async (t) => {
+  const day = await plannedDay(t),
+    { running } = day,
+    [from, to] = ['2-3', '1-1'].map((position) => `project/tables/1/${position}`);
+  await record(running, {
+    changes: [
+      ...changesOf({ subject: from }, { included: 'on', description: 'Old description', risks: 'Old risks' }),
+      ...changesOf({ subject: from, funding: 'a' }, { amount: '8000', committed: 'on' }),
+      ...changesOf({ subject: to }, { description: 'Own description' }),
+      ...changesOf({ subject: to, funding: 'a' }, { amount: '500', committed: 'on' }),
+    ],
+  });
+  await replaceLastProject(day, { what: 'Study trip' });
+  const before = await readRegister(running);
+  assert.deepEqual(
+    [before.detached, before.totals.funding.committed, titled(before, 'Study trip').planned],
+    [[from], '500', false],
+  );
+
+  await record(running, { move: { from, to } });
+  const after = await readRegister(running),
+    { description, risks, funding } = titled(after, 'Solar roofs');
+  assert.deepEqual([description, risks, funding.committed], ['Own description', 'Old risks', '8500']);
+  assert.deepEqual(after.detached, [from], 'its description is still there');
+});
+
+test('a project from a budget vote is tracked, and a hidden project keeps its cost in the approved version', async (t) => {
+  const day = await plannedDay(t),
+    { running } = day,
+    options = ['meters', 'lamps'].map((id) => ({ id, text: id, objective: 'energy' })),
+    params = { budget: 700, costs: { meters: 700, lamps: 300 }, money: 'EUR' };
+  await day.add(poll('budget', { method: 'pb_greedy', role: 'funding', options, params }));
+  await day.holds('budget', unanimous(['meters']));
+  const subject = titled(await readRegister(running), 'meters').id;
+  await record(running, { changes: changesOf({ subject, key: FIRST_DAY }, { status: 'done', spent: '750' }) });
+  const row = (await readJson(running, 'projects')).workshops[0].projects.find(({ what }) => what === 'meters');
+  assert.deepEqual([row.origin, row.status, row.spent, row.overspent], ['budget-vote', 'done', 750, true]);
+
+  await record(running, { approve: { number: 1, body: 'Sample board', date: FIRST_DAY } });
+  await day.desk.act('project', { item: 'tables', option: '1-1', set: { hidden: true } });
+  const version = await readRegister(running, 'version=1');
+  assert.doesNotMatch(JSON.stringify(version), /Solar|Electricians/u);
+  assert.deepEqual([titled(version, '[…]').cost.upto, version.totals.cost.upto], ['400000', '520700']);
+});

@@ -1,0 +1,123 @@
+// The section of Plan that creates a review, and lists the reviews of this plan.
+
+import { useEffect, useMemo, useState } from 'preact/hooks';
+import { ButtonRow } from '../components/button.jsx';
+import { useDesk } from '../components/context.js';
+import { Checkbox } from '../components/fields.jsx';
+import { ErrorText, Note } from '../components/text.jsx';
+import { createAdminApi, prepareWorkshop } from '../start/admin_api.js';
+import { savedHome } from '../start/home.js';
+import { usePlan } from './context.js';
+import { InlineForm } from './forms.jsx';
+import { projectsToReview, reviewAgenda } from './review_agenda.js';
+import { ReviewDecisions } from './review_decisions.jsx';
+
+/** @import {AdminApi, Listed} from '../start/admin_api.js' */
+
+/**
+ * Builds something with texts in all these languages. The page has one translator, which changes language meanwhile.
+ * @template Built @param {I18n} i18n @param {string[]} languages @param {(text: import('./review_agenda.js').Translate) => Built} build
+ */
+function inLanguages(i18n, languages, build) {
+  /** @type {Map<Record<string, string>, (i18n: I18n) => string>} */
+  const texts = new Map();
+  const own = i18n.lang,
+    built = build((write) => {
+      const text = {};
+      texts.set(text, write);
+      return text;
+    });
+  try {
+    for (const lang of languages) {
+      i18n.setLang(lang);
+      for (const [text, write] of texts) text[lang] = write(i18n);
+    }
+  } finally {
+    i18n.setLang(own);
+  }
+  return built;
+}
+
+/** @param {{api: AdminApi, onCancel?: () => void}} props */
+function ReviewForm({ api, onCancel }) {
+  const { t, i18n, code, state } = useDesk(),
+    { store, register } = usePlan(),
+    [choices, setChoices] = useState({ shows_money: false, has_groups: false });
+  async function create() {
+    await store.flush();
+    const { workshop } = state,
+      { version, ...plan } = store.register() ?? register;
+    if (!workshop || !version) throw new Error(t('strategy_review_approve_first'));
+    const agenda = inLanguages(i18n, plan.languages, (text) =>
+      reviewAgenda(workshop, { ...plan, version }, choices, text),
+    );
+    prepareWorkshop(await api.create(JSON.stringify(agenda), { beside: code }));
+  }
+  return (
+    <InlineForm name="review" label={t('strategy_review_hold')} onSave={create} onCancel={onCancel}>
+      <p>{t('strategy_review_about', { projects: projectsToReview(register).length })}</p>
+      <Note text={t('strategy_review_figures')} />
+      {
+        /** @type {const} */ (['shows_money', 'has_groups']).map((name) => (
+          <Checkbox
+            key={name}
+            act={`review-${name.split('_')[1]}`}
+            label={t(`strategy_review_${name}`)}
+            checked={choices[name]}
+            onChange={() => setChoices({ ...choices, [name]: !choices[name] })}
+          />
+        ))
+      }
+    </InlineForm>
+  );
+}
+
+/** @param {{onOpen: (section: string) => void}} props */
+export function ReviewsSection({ onOpen }) {
+  const { t, i18n, code } = useDesk(),
+    { version, decisions } = usePlan().register,
+    key = savedHome()?.key,
+    api = useMemo(() => createAdminApi(i18n, key ?? ''), [i18n, key]),
+    [{ reviews, problem }, setLoaded] = useState(/** @type {{reviews?: Listed[], problem?: string}} */ ({})),
+    [wants_another, setWantsAnother] = useState(false);
+  useEffect(() => {
+    if (key)
+      api.list().then(
+        (all) => setLoaded({ reviews: all.filter(({ review_of }) => review_of === code) }),
+        (error) => setLoaded({ problem: error.message }),
+      );
+  }, [api, key, code]);
+  if (!key) return <p>{t('strategy_review_needs_start_page')}</p>;
+  if (!reviews) return <ErrorText>{problem}</ErrorText>;
+  const needs_approval = !version || decisions.some(({ entry }) => entry > version.entry);
+  return (
+    <>
+      {reviews.map((review) => (
+        <ReviewDecisions key={review.code} api={api} review={review} />
+      ))}
+      {needs_approval && (
+        <>
+          <p>{t(version ? 'strategy_review_approve_next' : 'strategy_review_approve_first')}</p>
+          <ButtonRow
+            list={[{ act: 'review-approve', label: t('strategy_section_versions'), run: () => onOpen('versions') }]}
+          />
+        </>
+      )}
+      {version &&
+        (reviews.length === 0 || wants_another ? (
+          <ReviewForm api={api} onCancel={wants_another ? () => setWantsAnother(false) : undefined} />
+        ) : (
+          <ButtonRow
+            list={[
+              {
+                act: 'review-another',
+                label: t('strategy_review_another'),
+                tone: 'quiet',
+                run: () => setWantsAnother(true),
+              },
+            ]}
+          />
+        ))}
+    </>
+  );
+}
