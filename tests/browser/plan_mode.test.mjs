@@ -77,7 +77,13 @@ inEachEngine('the Plan mode', (place) => {
     const day = await StrategyDay.open(t),
       options = [{ id: 'unit', text: 'employees' }];
     await day.whole();
-    await day.add({ id: 'size', kind: 'vote', title: 'How many do you employ?', method: 'number', options });
+    await day.add({
+      id: 'size',
+      kind: 'vote',
+      title: { en: 'How many do you employ?', ar: 'كم عاملًا لديك؟' },
+      method: 'number',
+      options,
+    });
     await day.holds(
       'size',
       [3, 8, 12, 20, 900].map((value) => ({ number: String(value) })),
@@ -92,6 +98,7 @@ inEachEngine('the Plan mode', (place) => {
     await hasStatus(desk, 'saved');
     const word = (await wordOf(day)).map(({ text }) => text).join('\n');
     assert.match(word, /\(employees\)\n12\n.*Median of 5 participants.*How many do you employ\?/u);
+    assert.match(String(await day.file('strategy.html?lang=ar')), /وسيط إجابات 5 من المشاركين عن «كم عاملًا لديك؟»/u);
 
     await fill(desk, 'unit', '');
     await fill(desk, 'target', '35 %');
@@ -245,7 +252,15 @@ inEachEngine('the Plan mode', (place) => {
     await fill(desk, 'end', 'december 2029');
     await until('the month is read', async () => (await savedAt(day, 'end')) === '2029-12');
     await hasStatus(desk, 'saved');
-    const before = await missing();
+    await desk.click('[data-act="plan-translations"]');
+    await seesCount(desk, '.texts[data-complete]', 1);
+    const before = await missing(),
+      cells = await desk.page.eval(() =>
+        [...document.querySelectorAll('.texts textarea')].map(({ lang, value }) => value || lang),
+      );
+    assert.equal(cells.filter((one) => one === 'fr').length, before);
+    assert.ok(cells.includes('Un cuir reconnu'));
+    await desk.click('dialog[open] [data-act="done"]');
     await desk.picks('[data-field="plan-language"]', 'fr');
     await until('the vision counts as French', async () => (await missing()) === before - 1);
     await desk.page.reload();

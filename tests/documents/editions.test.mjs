@@ -5,20 +5,20 @@ import { mkdtempSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
-import { changesOf, readRegister, record } from '../plan/register.mjs';
+import { changesOf, projectsOf, readRegister, record } from '../plan/register.mjs';
 import { call, request } from '../support/http.mjs';
 import { runCommand, scratchFolder } from '../support/program.mjs';
 import { htmlText } from './html_text.mjs';
 import { slidesText, wordText } from './office_text.mjs';
-import { serve, ZONE } from './outputs.mjs';
+import { download, jointReport, serve, ZONE } from './outputs.mjs';
 import { archiveOf } from './recordings.mjs';
 
 const scratch = scratchFolder(),
   READERS = { docx: wordText, html: htmlText, pptx: slidesText };
 
-async function open(t) {
+async function open(t, meeting = 'approved_plan') {
   const folder = mkdtempSync(join(scratch.path, 'plan-')),
-    workshop = await serve(t, { archive: archiveOf('approved_plan') }, folder),
+    workshop = await serve(t, { archive: archiveOf(meeting) }, folder),
     bytes = async (route) => Buffer.from(await (await call(workshop, route)).arrayBuffer()),
     output = join(folder, 'exported');
   return {
@@ -37,7 +37,7 @@ async function open(t) {
 test('every format of a version names it, and has nothing that came later', async (t) => {
   const { workshop, text, page } = await open(t),
     [{ entry, check }] = (await readRegister(workshop)).versions,
-    files = ['strategy.docx', 'strategy.html', 'plan.docx', 'report.html', 'slides.pptx'],
+    files = ['strategy.docx', 'strategy.html', 'plan.docx', 'report.html', 'slides.pptx', 'strategy.pptx'],
     texts = [await page('as=adopted'), await text('strategy.docx?as=adopted')];
   for (const file of files) texts.push(await text(`${file}?version=1`));
   for (const shown of texts) {
@@ -51,10 +51,28 @@ test('every format of a version names it, and has nothing that came later', asyn
     assert.match(await text(file), /Version 2 with later changes[^]*772,000 EUR \(Approved: 757,000/);
 });
 
+test('the strategy and its slides say where the organisers overruled a review', async (t) => {
+  const { text } = await open(t, 'reviewed_plan');
+  for (const file of ['strategy.docx', 'strategy.docx?version=3', 'strategy.pptx?version=3']) {
+    const shown = await text(file);
+    assert.match(shown, /The organisers did not follow a review’s vote on “Testing laboratory”\./);
+    assert.equal(shown.match(/Kept by the organisers, although a review voted to drop it/g).length, 1);
+  }
+  assert.doesNotMatch(await text('strategy.docx?version=2'), /a review/);
+});
+
+test('someone who joined after the approval is in the minutes, but did not make the strategy', async (t) => {
+  const { text } = await open(t);
+  for (const file of ['strategy.docx', 'strategy.docx?version=2', 'strategy.pptx'])
+    assert.match(await text(file), /^3 people took part/m);
+  assert.match(await text('minutes.docx'), /Participants: 4/);
+});
+
 test('the command line, on another day, writes the same bytes as the server', async (t) => {
   const { workshop, bytes, exported, output } = await open(t);
   for (const [route, options, name] of [
     ['strategy.docx?version=2&lang=ar', 'strategy --version 2 --lang ar', 'strategy-version-2-ar'],
+    ['strategy.pptx?version=2', 'strategy-slides --version 2', 'strategy-version-2-en'],
     ['progress.docx?report=3', 'progress --report 3', 'progress-report-3-en'],
     [
       'progress.docx?date=2025-06-30&from=2025-04-01',
@@ -65,7 +83,10 @@ test('the command line, on another day, writes the same bytes as the server', as
     assert.equal(exported(`--format ${options}`).status, 0);
     assert.ok(readFileSync(output).equals(await bytes(route)), route);
     const { headers } = await call(workshop, route);
-    assert.equal(headers.get('content-disposition'), `attachment; filename="sawt-${workshop.code}-${name}.docx"`);
+    assert.equal(
+      headers.get('content-disposition'),
+      `attachment; filename="sawt-${workshop.code}-${name}.${route.split(/[.?]/)[1]}"`,
+    );
   }
 });
 
@@ -88,7 +109,7 @@ test('a due target in words needs attention until somebody says whether it was r
   await set({}, { name: 'Waste', kind: 'level' });
   await set({ key: '0' }, { target_words: 'Reduced', target_date: '2026' });
   await set({ key: '2026-12' }, { reading: '7' });
-  assert.match(await text('progress.docx'), /Goal: Waste\nTarget: Reduced by 2026 \(unknown\)/);
+  assert.match(await text('progress.docx'), /Goal: Waste\nTarget: Reduced by 2026 \(Not assessed\)/);
   await set({ key: '2026-12' }, { reached: 'on' });
   assert.doesNotMatch(await text('progress.docx'), /Goal: Waste/);
 });
@@ -103,6 +124,69 @@ test('public outputs never have spending, and lose the organisers’ texts when 
   await record(workshop, { changes: changesOf({ subject: 'strategy' }, { published: 'off' }) });
   for (const shown of [...(await outputs()), await page('as=adopted')])
     assert.doesNotMatch(shown, /lowest tender|Factories that export|Sample grant|targets met/i);
+});
+
+test('a chart has the readings, and the approved target beside the revised one', async (t) => {
+  const { text } = await open(t);
+  assert.match(
+    await text('progress.docx?report=3'),
+    /Reading 2025-12-31 = 16 · Approved target 2025-12-31 = 20 · Revised target 2025-12-31 = 15\]/,
+  );
+  assert.match(await text('progress.docx?report=1'), /Reading 2024-12-31 = 36 · Approved target/);
+});
+
+test('a review’s decisions are printed with their votes, and the first version stays visible', async (t) => {
+  const { workshop, text, page } = await open(t, 'reviewed_plan'),
+    { decisions } = await readRegister(workshop),
+    report = await text('progress.docx?report=4'),
+    minutes = wordText(await download(workshop.review, 'minutes.docx')).replace(/\p{Cf}/gu, '');
+  assert.equal(decisions.length, 6);
+  for (const shown of [report, await text('strategy.docx?version=3'), await page()]) {
+    for (const {
+      decision: { check },
+    } of decisions)
+      assert.ok(shown.includes(check) && minutes.includes(check), check);
+    assert.match(shown, /Testing laboratory.*Drop it.*2 of 5.*Decision declined.*already ordered/);
+    assert.match(shown, /Shared boiler.*Review participants.*4 of 5.*Check code/);
+    assert.match(shown, /Trade fair stand.*Selected in the review of 31 December 2026/);
+    assert.doesNotMatch(shown, /(Shared boiler|Trade fair stand)[^|\n]*(organisers|not selected|selected by)/i);
+    assert.match(shown, /Version 1.*550,000/);
+  }
+  assert.match(report, /2 of 4 \/ Approved targets met, of those due\nVersion 1: 1 of 4/);
+  assert.match(minutes, /^Votes: .*Trade fair stand.*\(3\) · Radio campaign \(2\)/m);
+  assert.ok(minutes.includes(`Review of version 2 of the plan of workshop ${workshop.code}`));
+  assert.deepEqual(await download(workshop.review, 'strategy.docx'), await download(workshop.review, 'minutes.docx'));
+  assert.doesNotMatch(wordText(await jointReport(workshop.ready, 'en')), /Review of the sample plan/);
+
+  await record(workshop, { changes: changesOf({ subject: 'strategy' }, { published: 'off' }) });
+  assert.doesNotMatch(
+    await page(),
+    new RegExp(`already ordered|lowest tender|Readings and targets|${workshop.review.code}`),
+  );
+});
+
+test('after a review, the money adds up and the organisers’ later edits are theirs', async (t) => {
+  const { workshop, text } = await open(t, 'reviewed_plan'),
+    projects = projectsOf(await readRegister(workshop)),
+    set = (number, values, row) =>
+      record(workshop, {
+        changes: changesOf({ subject: projects.find((one) => one.number === number).id, ...row }, values),
+      });
+  await record(workshop, { withdraw: { version: 3 }, reason: 'No quorum' });
+  await set('2.5', { cost: '26000', with: 'Printers' });
+  await set('2.4', { name: 'Sample bank', amount: '11000', committed: 'on' }, { funding: 'a' });
+  const report = await text('progress.docx'),
+    strategy = await text('strategy.docx');
+  for (const shown of [report, strategy]) {
+    assert.match(shown, /Committed: 300,000 EUR. Still needed: 542,000 EUR. A further 11,000 EUR/);
+    assert.doesNotMatch(shown, /311,000|\| 11,000 \|/);
+    assert.match(shown, /Trade fair stand \| – \| 18,000 EUR \| Review participants/);
+    assert.match(shown, /Trade fair stand \| 18,000 EUR \| 26,000 EUR \| Organisers/);
+  }
+  assert.match(strategy, /added without a vote: 2.2, 2.4\. .*completed or changed: 1.1, 2.5\./);
+  assert.match(report, /25 factories were audited \/ 20 March 2025/);
+  for (const route of ['progress.docx?report=1', 'strategy.docx?version=1'])
+    assert.match(await text(route), /covers the original wording/);
 });
 
 test('an unknown number or a contradictory choice is refused with its reason', async (t) => {

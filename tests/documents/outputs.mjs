@@ -6,7 +6,7 @@ import { join } from 'node:path';
 
 import { Shim } from '../faults/shim.mjs';
 import { unzipped } from '../plan/word_file.mjs';
-import { call, readJson, request } from '../support/http.mjs';
+import { admin, call, readJson, request } from '../support/http.mjs';
 import { runCommand } from '../support/program.mjs';
 import { startProcess } from '../support/server.mjs';
 import { htmlText } from './html_text.mjs';
@@ -36,10 +36,20 @@ export async function serve(t, { archive, code }, path) {
   clock.setClock(TODAY - Date.now());
   clock.close();
   const { ready } = await startProcess(t, ['--data', data], { env: { ...clock.env, TZ: ZONE } });
-  return { listen: ready.listen, ...ready.workshops.find((workshop) => !code || workshop.code === code) };
+  const { workshops } = await (await admin(ready, 'workshops')).json(),
+    review = workshops.find(({ review_of }) => review_of)?.code,
+    find = (test) => ({ listen: ready.listen, ...ready.workshops.find(test) });
+  return {
+    ...find((one) => (code ? one.code === code : one.code !== review)),
+    ready,
+    review: review && find((one) => one.code === review),
+  };
 }
 
-async function download(workshop, route) {
+export const jointReport = async (ready, lang) =>
+  Buffer.from(await (await admin(ready, `projects.docx?lang=${lang}`)).arrayBuffer());
+
+export async function download(workshop, route) {
   const response = await call(workshop, route);
   assert.equal(response.status, 200, route);
   return Buffer.from(await response.arrayBuffer());
@@ -61,6 +71,7 @@ async function documentsIn(workshop, lang, archive, has_cards) {
     report: htmlText(await file('report.html')),
     word,
     slides: slidesText(await file('slides.pptx')),
+    ...(minutes !== word && { strategy_slides: slidesText(await file('strategy.pptx')) }),
     workbook: await workbookText(await file('log.xlsx')),
     vote_log: await workbookText(await file('votes.xlsx')),
     plan_page: htmlText(plan_page),
@@ -75,6 +86,10 @@ async function historyIn(workshop, lang, { report_dates, editions }) {
   for (const date of report_dates ?? []) routes[`progress_${date}`] = `progress.docx?date=${date}`;
   for (const [name, route] of Object.entries(routes))
     texts[name] = wordText(await download(workshop, `${route}&lang=${lang}`));
+  if (workshop.review) {
+    texts.review_minutes = wordText(await download(workshop.review, `minutes.docx?lang=${lang}`));
+    texts.joint_report = wordText(await jointReport(workshop.ready, lang));
+  }
   return texts;
 }
 

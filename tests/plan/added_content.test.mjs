@@ -133,7 +133,7 @@ test('drafts stay with the organisers until they publish them, and are text in e
 
   await day.desk.act('plan', { base: 0, set: { 'strategy:published': 'on' } });
   const outputs = { page: await publicPage(), preview: String(await day.file('strategy.html')) };
-  for (const name of ['strategy.docx', 'progress.docx', 'slides.pptx', 'log.xlsx'])
+  for (const name of ['strategy.docx', 'progress.docx', 'slides.pptx', 'strategy.pptx', 'log.xlsx'])
     outputs[name] = [...unzipped(await day.file(name))].filter(([part]) => part.endsWith('.xml')).join('');
   for (const [name, content] of Object.entries(outputs)) {
     assert.ok(content.includes('Draft &lt;img src=x'), name);

@@ -16,6 +16,7 @@ async function documentsOf(day) {
     texts = {
       report: htmlText(await file('report.html')),
       slides: slidesText(await file('slides.pptx')),
+      'strategy slides': slidesText(await file('strategy.pptx')),
       workbook: await workbookText(await file('log.xlsx')),
       'plan page': htmlText(await day.running.get(`/plan/${code}?lang=en`)),
       verify: runCommand(['verify', '-', ...(log_key ? ['--key', log_key] : [])], {

@@ -6,10 +6,14 @@ import { spawnSync } from 'node:child_process';
 import { join, posix } from 'node:path';
 import { test } from 'node:test';
 
+import { download, jointReport, serve } from '../documents/outputs.mjs';
+import { archiveOf } from '../documents/recordings.mjs';
+import { scratchFolder } from '../support/program.mjs';
 import { fullPlan } from './full_plan.mjs';
 import { sampleDay } from './sample_day.mjs';
 import { unzipped } from './word_file.mjs';
 
+const scratch = scratchFolder();
 const folder = process.env.SAWT_OOXML_SCHEMAS;
 const SCHEMAS = [
   [/\/charts\/\w+\.xml$/, 'dml-chart.xsd'],
@@ -33,7 +37,15 @@ test('the Office files are consistent packages of valid parts', async (t) => {
   };
   await add('plan.docx?lang=fr', 'slides.pptx?lang=ar', 'votes.xlsx?lang=ar');
   await day.desk.act('plan', { base: 0, set: fullPlan(JSON.parse(await day.running.read('strategy')).objectives) });
-  await add('strategy.docx?lang=ar', 'progress.docx?lang=fr', 'slides.pptx?lang=fr');
+  await add('strategy.docx?lang=ar', 'progress.docx?lang=fr', 'strategy.pptx?lang=ar');
+  const reviewed = await serve(t, { archive: archiveOf('reviewed_plan') }, scratch.path),
+    reports = [
+      download(reviewed, 'progress.docx?report=3&lang=ar'),
+      download(reviewed, 'progress.docx?report=4'),
+      download(reviewed.review, 'minutes.docx'),
+      jointReport(reviewed.ready, 'ar'),
+    ];
+  for (const file of await Promise.all(reports)) packages.push(...packagesOf(file));
 
   for (const files of packages)
     for (const [name, content] of files) {

@@ -46,7 +46,13 @@ test('the strategy of an eventful day', async (t) => {
       assert.match(text, /30 people voted on the priorities\./u, name);
       if (name === 'word') assert.deepEqual(under('Summary').slice(0, 4), ['30', 'Participants', '3', 'Objectives']);
       else assert.match(text, /The strategy has 3 objectives/u, name);
-      assert.match(text, /40% of the points; 30 of 30 people gave it points/u, name);
+      assert.match(
+        text,
+        name === 'slides'
+          ? /40% of the points; 30 of 30 people gave it points/u
+          : /30 of 30 people gave it points \(40% of the points\)/u,
+        name,
+      );
       assert.match(text, RUNOFF, name);
       assert.match(text, /50,000 to 250,000 EUR/u, name);
       assert.match(text, /(?<!to )35,000 EUR/u, name);
@@ -103,7 +109,9 @@ test('the strategy of an eventful day', async (t) => {
     assert.deepEqual(
       under('Budget').filter((text) => /^[\d.,]+$/u.test(text)),
       [
-        ...['1.1', '50,000', '250,000', '1.2', '0', '10,000', '2.1', '35,000', '35,000', '3.1', '10,000', '50,000'],
+        ...['1.1', '50,000', '250,000', '1.2', '0', '10,000', '50,000', '260,000'],
+        ...['2.1', '35,000', '35,000', '35,000', '35,000'],
+        ...['3.1', '10,000', '50,000', '10,000', '50,000'],
         ...['95,000', '345,000'],
       ],
     );

@@ -33,7 +33,7 @@ test('the room chooses a vision, and the profile and the evaluation are printed 
   );
   await day.holds(
     age.id,
-    [...'11111224'].map((choice) => ({ choice })),
+    [...'1111124'].map((choice) => ({ choice })),
   );
   await day.holds(
     evaluation.id,
@@ -47,9 +47,10 @@ test('the room chooses a vision, and the profile and the evaluation are printed 
   assert.equal(after(lines, 'What is your sex?', 10).slice(2).join(' '), 'Female 3 Male 4 Prefer not to say 1 Total 8');
   assert.match(
     after(lines, 'How old are you?', 14).join(' '),
-    /Under 30 5 30 to 44 2 45 to 59 0 60 or over 1 .*Total 8/u,
+    /Under 30 5 30 to 44 1 45 to 59 0 60 or over 1 .*Answered 7 of 8/u,
   );
   assert.ok(lines.includes('How was the day?'));
+  assert.doesNotMatch(lines.join(), /[-−]1\b[^,]* to 1/u);
 });
 
 for (const group_count of [5, 7, 12])
@@ -78,10 +79,7 @@ test('a request names its projects, a percentage has its sign, and the slides ha
     plain(wordText(await day.file('progress.docx?lang=en&date=2027-12-31'))),
     /Worse than the baseline[^]*Sources of funding[^]*Sample fund/u,
   );
-  assert.match(
-    plain(slidesText(await day.file('slides.pptx?lang=en'))),
-    /Sample background[^]*Action plan[^]*Sample governance[^]*Sample priority 3/u,
-  );
+  assert.match(plain(slidesText(await day.file('slides.pptx?lang=en'))), /Action plan[^]*Sample priority 3/u);
 });
 
 test('a strategy without group work does not speak of projects', async (t) => {

@@ -37,6 +37,12 @@ function unnamedOf(counts) {
   return counts.filter((count) => count <= fourth).length;
 }
 
+/** Those in Latin letters, and the number of the others. */
+function latinNames(names) {
+  const latin = names.filter((name) => !/\p{Script=Arabic}/u.test(name));
+  return [latin, names.length - latin.length];
+}
+
 /** What the log says, in one language. @param {ReturnType<typeof planIn>} plan @param {string} lang */
 function factsOf(plan, lang) {
   const language = tongue(lang),
@@ -93,16 +99,14 @@ function factsOf(plan, lang) {
       one.by && due(one.by),
       one.sign,
       one.votes && number(one.votes),
-      one.helpers,
+      lang === 'ar' ? one.helpers : latinNames(one.helpers ?? []),
     ],
     objective: (one) => [
       pick(one.text),
-      one.share && percent(one.share),
+      one.share && [percent(one.share), `(${language.words.plan_share_points.replace('{a}', percent(one.share))})`],
       number(one.people),
       one.ballots && number(one.ballots),
-      number(one.ideas),
       one.answers.map(pick),
-      one.sources,
     ],
     vote: (one) => [
       pick(one.title),
@@ -191,7 +195,7 @@ function documentHolds(files, plan, lang) {
   assert.deepEqual(
     textsOf(cover.filter(({ style }) => style === 'TOC1')),
     // Short minutes have no contents.
-    all.filter(({ style }) => style === 'Heading1' && plan.objectives.length > 0).map(({ text }) => `${text}·`),
+    all.filter(({ style }) => style === 'Heading1' && plan.objectives.length > 0).map(({ text }) => text),
   );
   saysOnly(
     [...cover.filter(({ style }) => style !== 'TOC1'), ...paragraphsOf(plain(String(files.get('word/header1.xml'))))],
@@ -288,7 +292,6 @@ function documentHolds(files, plan, lang) {
   plan.objectives.forEach((one, at) => {
     const prose = under(headings[at]);
     saysOnly(prose, log.objective(one));
-    for (const idea of one.sources) assert.ok(textsOf(prose).join().includes(idea), idea);
   });
   const proposed = plan.objectives.flatMap(({ projects }) => projects),
     planned = proposed.filter(isPlanned),
@@ -329,12 +332,16 @@ function documentHolds(files, plan, lang) {
         ])
       : [],
   );
-  tableHolds(
-    budget,
-    plan.projects.length > 0
-      ? [...plan.projects.map((one) => [ofProject(one), one.cost?.above === 0 && '0']), log.total]
-      : [],
-  );
+  const by_objective = plan.objectives.map(({ projects }) => projects.filter(isPlanned)),
+    with_projects = by_objective.filter(({ length }) => length > 0).length,
+    has_subtotals = with_projects > 1 && planned.length > with_projects;
+  const budget_rows = by_objective.flatMap((projects, at) => [
+    ...projects.map((one) => [ofProject(one), one.cost?.above === 0 && '0']),
+    ...(has_subtotals && projects.length > 0
+      ? [[at + 1, ...['above', 'upto'].map((end) => sum(projects.map(({ cost }) => cost?.[end] ?? 0)))].map(number)]
+      : []),
+  ]);
+  tableHolds(budget, planned.length > 0 ? [...budget_rows, log.total] : []);
   saysOnly(
     [...proseOf(budget), ...under(words.plan_asked)],
     plan.projects.map((one) => [one.what, one.with]),
@@ -353,14 +360,15 @@ function documentHolds(files, plan, lang) {
       ...passed_over.map(({ text }) => filled('document_none_selected', filled('quoted', pick(text)))),
     ].sort(),
   );
-  saysOnly(under(words.document_signatures), (plan.agenda.letterhead?.signs ?? []).map(pick));
+  saysOnly(under(words.document_signatures), (plan.agenda.letterhead?.signs ?? []).map(pick), '_'.repeat(20));
+  const asks_for_ideas = plan.entries.some((one) => JSON.stringify(one).includes('"chapter"'));
   const taken = new Set([...plan.taken].map((text) => termOf(text)));
   assert.deepEqual(
     textsOf(under(words.plan_said))
       .slice(1)
       .map((text) => termOf(text))
       .sort(),
-    plan.left.filter((term) => !taken.has(term)).sort(),
+    plan.left.filter((term) => (!has_objectives || asks_for_ideas) && !taken.has(term)).sort(),
   );
   const annex = under(words.plan_decided);
   // The minutes do not repeat the rows of their summary.
@@ -448,6 +456,10 @@ async function filesHold(day, languages) {
 test('a whole day: every word and number of the Word file and the slides is in the log, in each language', async (t) => {
   const day = await StrategyDay.open(t, { letterhead });
   await day.whole();
+  await day.desk.act('register', {
+    base: 0,
+    set: { changes: [{ subject: 'strategy', field: 'chapter', key: 'ideas', value: 'on' }] },
+  });
   const plan = await filesHold(day, ['ar', 'en', 'fr']);
   assert.equal(plan.objectives.length, 4);
 

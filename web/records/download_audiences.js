@@ -10,6 +10,7 @@ export const AUDIENCES = {
   "minutes.docx": "organisers",
   "progress.docx": "organisers",
   "slides.pptx": "organisers",
+  "strategy.pptx": "organisers",
   "agenda.json": "organisers",
   "comparison.json": "organisers",
   "attendance.xlsx": "organisers",

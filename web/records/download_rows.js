@@ -19,7 +19,7 @@ export function downloadRows(state) {
   const add = (is_main, name, ...formats) => rows[is_main ? 'main' : 'more'].push({ name, formats });
 
   if (has_results) add(true, 'votes', 'votes', 'votes-csv');
-  if (has_strategy) add(has_results, 'plan', 'plan');
+  if (has_strategy) add(has_results, 'plan', 'plan', 'strategy-slides');
   // Without a strategy, the format "plan" gives the minutes.
   add(!has_strategy && hasCheckCodes(state), 'minutes', has_strategy ? 'minutes' : 'plan');
   add(has_results, 'results', 'slides', 'pdf');

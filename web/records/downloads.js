@@ -12,7 +12,7 @@ import { progressId, receive, watchPreparation } from './download_progress.js';
 import { printReport } from './print_report.js';
 import { offeredLanguages } from './wording_note.js';
 
-/** @typedef {'votes'|'votes-csv'|'jsonl'|'csv'|'xlsx'|'report'|'plan'|'minutes'|'slides'|'pdf'|'archive'|'agenda'} Format */
+/** @typedef {'votes'|'votes-csv'|'jsonl'|'csv'|'xlsx'|'report'|'plan'|'minutes'|'slides'|'strategy-slides'|'pdf'|'archive'|'agenda'} Format */
 /** @typedef {(progress: import('./download_progress.js').Progress) => void} Report */
 
 /** The report and the sheets come in the language of the page, as far as the workshop has it. @type {Record<Format, {address: (lang: string) => string, ending: string, name?: string}>} */
@@ -24,6 +24,7 @@ const FILES = {
   xlsx: { address: (lang) => `log.xlsx?lang=${lang}`, ending: 'xlsx' },
   report: { address: (lang) => `report.html?lang=${lang}`, ending: 'html' },
   plan: { address: (lang) => `strategy.docx?lang=${lang}`, ending: 'docx' },
+  'strategy-slides': { address: (lang) => `strategy.pptx?lang=${lang}`, ending: 'pptx', name: 'plan' },
   minutes: { address: (lang) => `minutes.docx?lang=${lang}`, ending: 'docx' },
   slides: { address: (lang) => `slides.pptx?lang=${lang}`, ending: 'pptx' },
   pdf: { address: (lang) => `report.html?lang=${lang}`, ending: 'pdf', name: 'report' },
@@ -94,7 +95,7 @@ export function createDownloads({ code, key, i18n }) {
       } = {},
     ) {
       const { address: addressIn, ending } = FILES[format === 'plan' && !hasStrategy(state) ? 'minutes' : format],
-        omits_progress = as_adopted && ['report', 'pdf', 'plan'].includes(format),
+        omits_progress = as_adopted && ['report', 'pdf', 'plan', 'strategy-slides'].includes(format),
         omits_annex = !has_annex && ['report', 'pdf'].includes(format);
       const got = await request(
         addressIn(lang) + (omits_progress ? '&as=adopted' : '') + (omits_annex ? '&annex=0' : ''),

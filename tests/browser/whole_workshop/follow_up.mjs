@@ -172,6 +172,13 @@ async function checkExports(workshop, page) {
     for (const name of ['plan.docx', 'slides.pptx', 'report.html'])
       writeFileSync(join(workshop.folder, name), (await bytes(running, `${name}?lang=${lang}`)).body);
 
+  const deck = slidesOf(unzipped((await bytes(running, `strategy.pptx?lang=${lang}`)).body));
+  expectIn(
+    'the slides of the strategy',
+    deck.flatMap(({ texts }) => texts).join('\n'),
+    model.added_to_plan.slice(0, 3),
+  );
+
   const word = unzipped((await bytes(running, `plan.docx?lang=${lang}`)).body).get('word/document.xml');
   const paragraphs = paragraphsOf(String(word)).map(({ text, style }) => ({ text: plain(text), style }));
   expectIn('the Word plan', paragraphs.map(({ text }) => text).join('\n'), [

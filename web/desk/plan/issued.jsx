@@ -28,7 +28,8 @@ function Issued({ issued }) {
     });
     setReason(null);
   }
-  const save = () => run(() => download(`${file}.docx?${kind}=${number}`, `${file}-${kind}-${number}`));
+  const save = (/** @type {string} */ ending) =>
+    run(() => download(`${file}.${ending}?${kind}=${number}`, `${file}-${kind}-${number}`));
   return (
     <div class="card plan-row stack gap-1" {...{ [`data-${kind}`]: number }}>
       <div class="row">
@@ -46,7 +47,14 @@ function Issued({ issued }) {
         </div>
         <ButtonRow
           list={[
-            { act: `download-${kind}`, label: 'Word', icon: 'save', busy, run: save },
+            { act: `download-${kind}`, label: 'Word', icon: 'save', busy, run: () => save('docx') },
+            is_version && {
+              act: 'download-version-slides',
+              label: 'PowerPoint',
+              icon: 'save',
+              busy,
+              run: () => save('pptx'),
+            },
             can_withdraw && {
               act: `withdraw-${kind}`,
               label: t('strategy_withdraw'),

@@ -25,6 +25,10 @@ export function PlanProvider({ store, access, as: Tag, children }) {
   const lang = defaultLanguage(register.languages, chosen, i18n.lang);
   /** @param {string} path @param {string} name */
   const download = (path, name) =>
-    createAdminApi(i18n, access.keys.facilitator).download(access, `${path}&lang=${lang}`, `-${name}-${lang}.docx`);
+    createAdminApi(i18n, access.keys.facilitator).download(
+      access,
+      `${path}&lang=${lang}`,
+      `-${name}-${lang}.${path.split(/[.?]/u)[1]}`,
+    );
   return <PlanContext.Provider value={{ store, register, lang, setLang, download }}>{children}</PlanContext.Provider>;
 }

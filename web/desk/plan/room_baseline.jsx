@@ -1,6 +1,8 @@
 // Takes an indicator's baseline from a number question.
 
+import { words } from '#words/ready_made';
 import { isNumberQuestion } from '../../shared/histogram.js';
+import { LANGS } from '../../shared/languages.js';
 import { unitOf } from '../../shared/unit.js';
 import { decimal } from '../../shared/numbers.js';
 import { standingRound } from '../../shared/result.js';
@@ -8,7 +10,9 @@ import { itemsInOrder, tallyOf } from '../../shared/store.js';
 import { useDesk } from '../components/context.js';
 import { confirmDialog } from '../components/dialog.jsx';
 import { Select } from '../components/fields.jsx';
+import { byLanguage } from '../translations/languages.js';
 import { usePlan } from './context.js';
+import { writingLanguage } from './register.js';
 
 /** The medians and totals of the closed number questions. @param {State} state */
 const roomFigures = (state) =>
@@ -43,29 +47,49 @@ export function BaselineFromRoom({ row, hold }) {
     { store, register } = usePlan(),
     figures = roomFigures(state);
   if (figures.length === 0) return null;
-  /** @param {(typeof figures)[number]} figure */
-  const sourceOf = ({ item, name, n }) => t(`strategy_source_${name}`, { title: i18n.pick(item.title).text, n });
+  /** @param {(typeof figures)[number]} figure @param {string} lang */
+  function textsOf({ item, name, n }, lang) {
+    const source = String(words[lang][`ready_source_${name}`])
+      .replace('{n}', n)
+      .replace('{title}', () => i18n.pick(item.title, lang).text);
+    return { source, unit: i18n.pick(unitOf(item), lang).text };
+  }
+  const languages = register.languages.filter((one) => LANGS.includes(one)),
+    lang = [writingLanguage(register), i18n.lang, ...languages].find((one) => languages.includes(one)) ?? i18n.lang;
   /** What the organisers have typed stays. @param {(typeof figures)[number]} figure */
   function take(figure) {
-    const { item, value } = figure,
+    const { value } = figure,
+      own = textsOf(figure, lang),
       inLine = (/** @type {string} */ text) =>
         [...text.replace(/\p{Cf}/gu, '').replace(/\s+/gu, ' ')].slice(0, register.limits.line).join('');
     // Such a source describes the figure that is being replaced, perhaps with another number of answers.
     const isGenerated = (/** @type {string} */ part) =>
-        figures.some((one) => wordingOf(part) === wordingOf(inLine(sourceOf(one)))),
+        figures.some((one) => LANGS.some((each) => wordingOf(part) === wordingOf(inLine(textsOf(one, each).source)))),
       typed = (store.valueAt({ ...row, field: 'source' }) ?? '')
         .split(' · ')
         .filter((part) => part && !isGenerated(part));
-    const source = [...typed, inLine(sourceOf(figure))].join(' · ');
+    const source = [...typed, inLine(own.source)].join(' · ');
     store.type({ at: { ...row, field: 'baseline' }, typed: value, label: t('strategy_baseline'), hold }, [
       { ...row, field: 'baseline', value },
       {
         ...row,
         field: 'unit',
-        value: store.valueAt({ ...row, field: 'unit' }) ?? inLine(i18n.pick(unitOf(item)).text),
+        value: store.valueAt({ ...row, field: 'unit' }) ?? inLine(own.unit),
       },
       { ...row, field: 'source', value: [...source].slice(0, register.limits.sentence).join('').trim() },
     ]);
+    // Sawt worded these, so it also translates them, wherever the question itself is translated.
+    const titles = byLanguage(figure.item.title, register.languages),
+      others = languages.filter((one) => one !== lang && one in titles);
+    const translations = /** @type {const} */ (['source', 'unit']).flatMap((field) => {
+      const wording = inLine(own[field]),
+        texts = others.map((one) => [one, inLine(textsOf(figure, one)[field])]).filter(([, text]) => text !== wording);
+      return wording && texts.length > 0 && !state.workshop?.translations?.[wording]
+        ? [[wording, Object.fromEntries(texts)]]
+        : [];
+    });
+    if (translations.length > 0)
+      void desk.perform({ do: 'agenda', what: { translations: Object.fromEntries(translations) } });
     return store.flush();
   }
   /** @param {(typeof figures)[number]} figure */

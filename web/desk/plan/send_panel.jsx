@@ -11,14 +11,14 @@ import { Dialog, showDialog } from '../components/dialog.jsx';
 import { DocumentLanguage } from '../components/document_language.jsx';
 import { SelectField } from '../components/fields.jsx';
 import { Note } from '../components/text.jsx';
-import { lacks, planRows, printedRows } from '../translations/printed.js';
-import { openTranslations } from '../translations/table.jsx';
+import { HeadCount } from '../results/head_count.jsx';
 import { usePlan } from './context.js';
 import { consoleDownloads } from './downloads.js';
 import { FundingSummary } from './funding.jsx';
-import { gapsOf } from './gaps.js';
+import { MAIN_GAPS, gapsOf } from './gaps.js';
+import { MissingTranslations } from './missing_translations.jsx';
 import { isProgress } from './period.js';
-import { STRATEGY, printedTexts, writingLanguage } from './register.js';
+import { STRATEGY } from './register.js';
 
 /** @param {{html: string}} props */
 function PreviewDialog({ html }) {
@@ -43,13 +43,13 @@ function PreviewDialog({ html }) {
   );
 }
 
-/** @param {{onOpen: (target: string) => void}} props */
-function Gaps({ onOpen }) {
-  const { t, i18n } = useDesk(),
-    gaps = gapsOf(usePlan().register);
+/** @param {{gaps: import('./gaps.js').Gap[], note: string, onOpen: (target: string) => void}} props */
+function Gaps({ gaps, note, onOpen }) {
+  const { t, i18n } = useDesk();
+  if (gaps.length === 0) return null;
   return (
     <>
-      <Note text={t(gaps.length > 0 ? 'strategy_gaps_about' : 'strategy_no_gaps')} />
+      <Note text={note} />
       <ul class="plan-gaps">
         {gaps.map(({ name, sections }) => (
           <li key={name} data-gap={name}>
@@ -73,8 +73,8 @@ export function SendPanel({ onOpen }) {
     { store, register, lang, setLang } = usePlan(),
     languages = state.workshop?.languages ?? [];
   const [is_busy, setBusy] = useState(false);
-  const rows = [...printedRows(state), ...planRows(state, printedTexts(register), writingLanguage(register))],
-    untranslated = rows.filter((row) => row.path !== 'speaker_note' && !row.is_copy && lacks(row, lang)).length;
+  const gaps = gapsOf(register),
+    main = gaps.filter(({ name }) => MAIN_GAPS.includes(name));
 
   /** @param {(downloads: ReturnType<typeof consoleDownloads>) => Promise<string>} task says what went wrong */
   async function whenSaved(task) {
@@ -105,23 +105,6 @@ export function SendPanel({ onOpen }) {
         onChange={setLang}
       />
       <Note text={wordingNote(i18n, languages, lang)} />
-      {languages.length > 1 && (
-        <SelectField
-          name="plan-language"
-          label={t('strategy_language')}
-          value={store.valueAt({ subject: STRATEGY, field: 'language' }) ?? ''}
-          options={['', ...languages].map((one) => [one, one ? languageName(one) : t('strategy_language_unset')])}
-          onChange={(one) => store.set({ subject: STRATEGY, field: 'language', value: one })}
-        />
-      )}
-      {languages.length > 1 && (
-        <Button
-          act="plan-translations"
-          label={t('translations')}
-          detail={untranslated > 0 ? t('strategy_untranslated', { count: untranslated }) : undefined}
-          run={() => store.flush().then(() => openTranslations(desk, untranslated > 0 ? { only_missing: [lang] } : {}))}
-        />
-      )}
       <Button act="preview-strategy" label={t('strategy_preview')} off={is_busy} run={preview} />
       <Button
         act="download-strategy"
@@ -131,10 +114,30 @@ export function SendPanel({ onOpen }) {
         off={is_busy}
         run={() => whenSaved(({ save }) => save('plan', state, undefined, { lang }))}
       />
+      <Button
+        act="download-strategy-slides"
+        label={t('strategy_download_slides')}
+        icon="save"
+        off={is_busy}
+        run={() => whenSaved(({ save }) => save('strategy-slides', state, undefined, { lang }))}
+      />
+      {languages.length > 1 && <MissingTranslations />}
+      <Gaps gaps={main} note={t('strategy_gaps_main')} onOpen={onOpen} />
+      <HeadCount />
+      {languages.length > 1 && (
+        <SelectField
+          name="plan-language"
+          label={t('strategy_language')}
+          value={store.valueAt({ subject: STRATEGY, field: 'language' }) ?? ''}
+          options={['', ...languages].map((one) => [one, one ? languageName(one) : t('strategy_language_unset')])}
+          onChange={(one) => store.set({ subject: STRATEGY, field: 'language', value: one })}
+        />
+      )}
       {!register.version && <Button act="open-approval" label={t('strategy_approve')} run={() => onOpen('versions')} />}
       <Button act="plan-progress" label={t('track_plan')} icon="clock" tone="quiet" run={() => onOpen('progress')} />
       <FundingSummary of={register.totals} />
-      <Gaps onOpen={onOpen} />
+      <Gaps gaps={gaps.slice(main.length)} note={t('strategy_gaps_about')} onOpen={onOpen} />
+      {gaps.length === 0 && <Note text={t('strategy_no_gaps')} />}
     </section>
   );
 }

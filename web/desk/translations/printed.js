@@ -198,3 +198,27 @@ export const incompleteLanguages = (rows, languages) =>
       (!LANGS.includes(lang) || rows.some(({ current, original }) => lang !== original && lang in current)) &&
       rows.some((row) => row.path !== 'speaker_note' && lacks(row, lang) && !(lang in row.outdated)),
   );
+
+/**
+ * The rows that a document prints without a translation. A wording counts where it stands as whole words, and not within a longer
+ * wording.
+ * @param {string} document its text in `lang` @param {Row[]} rows @param {string} lang
+ */
+export function untranslatedIn(document, rows, lang) {
+  const spaced = (/** @type {string} */ text) =>
+    ` ${text
+      .replace(/\p{Cf}/gu, '')
+      .replace(/[^\p{L}\p{M}\p{N}]+/gu, '  ')
+      .trim()} `;
+  // A document falls back on any language that a text has.
+  const wordingsIn = (/** @type {Row} */ row) => Object.values(row.current).filter(hasLetters).map(spaced);
+  const lacking = rows.filter((row) => !row.is_copy && row.path !== 'speaker_note' && lacks(row, lang)),
+    printed = new Set();
+  let rest = spaced(document);
+  for (const wording of [...new Set(lacking.flatMap(wordingsIn))].sort((a, b) => b.length - a.length)) {
+    if (!rest.includes(wording)) continue;
+    printed.add(wording);
+    rest = rest.split(wording).join('|');
+  }
+  return lacking.filter((row) => wordingsIn(row).some((wording) => printed.has(wording)));
+}

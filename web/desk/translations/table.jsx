@@ -20,7 +20,7 @@ import { lacks, printedRows } from './printed.js';
 import { openSheet, saveSheet } from './sheet_dialog.jsx';
 
 /** @typedef {import('./printed.js').Row} Row */
-/** @typedef {{only_outdated?: boolean, only_missing?: string[], item?: string}} Start `only_missing`: languages; `item` is scrolled to */
+/** @typedef {{only_outdated?: boolean, only_missing?: string[], only_rows?: Set<string>, item?: string}} Start `only_missing`: languages; `only_rows`: the keys of the rows that count as missing; `item` is scrolled to */
 
 /** @param {Desk} desk @param {Start} [start] */
 export function openTranslations(desk, start = {}) {
@@ -29,7 +29,7 @@ export function openTranslations(desk, start = {}) {
 }
 
 /** @param {Desk} desk @returns {Promise<import('./printed.js').Written>} */
-async function fetchWritten({ i18n, code, key }) {
+export async function fetchWritten({ i18n, code, key }) {
   const { tallies } = await (await callApi(i18n, key, `/workshops/${code}/comparison.json`)).json();
   const { read } = createAdminApi(i18n, key).register,
     register = await read(code);
@@ -45,7 +45,7 @@ async function fetchWritten({ i18n, code, key }) {
 }
 
 /** @param {Start} props */
-function TranslationTable({ only_outdated = false, only_missing, item: wanted }) {
+function TranslationTable({ only_outdated = false, only_missing, only_rows, item: wanted }) {
   const desk = useDesk(),
     { t, i18n, state } = desk,
     languages = state.workshop?.languages ?? [];
@@ -99,8 +99,14 @@ function TranslationTable({ only_outdated = false, only_missing, item: wanted })
     (!row.is_copy &&
       ((!filter.outdated && !filter.missing) ||
         (filter.outdated && languages.some((lang) => lang in row.outdated)) ||
-        (filter.missing && (only_missing ?? languages).some((lang) => lacks(row, lang)))));
+        (filter.missing &&
+          (only_rows?.has(row.key) ?? true) &&
+          (only_missing ?? languages).some((lang) => lacks(row, lang)))));
   const shown = rows.filter(isShown);
+  const columns =
+    only_rows && filter.missing && !filter.outdated
+      ? languages.filter((lang) => only_missing?.includes(lang) || shown.some(({ original }) => original === lang))
+      : languages;
   const footer = (
     <>
       <Checkbox
@@ -119,7 +125,14 @@ function TranslationTable({ only_outdated = false, only_missing, item: wanted })
       <Button
         act="save-translations"
         label={t('texts_sheet_save')}
-        run={() => withWritten((now) => saveSheet(desk, printedRows(desk.state, now)))}
+        run={() =>
+          withWritten((now) =>
+            saveSheet(
+              desk,
+              printedRows(desk.state, now).filter((row) => !only_rows || isShown(row)),
+            ),
+          )
+        }
       />
       <FileButton
         act="open-translations"
@@ -142,11 +155,11 @@ function TranslationTable({ only_outdated = false, only_missing, item: wanted })
         {t(shown.length > 0 ? 'texts_about' : filter.missing ? 'texts_all_translated' : 'texts_all_current')}
       </p>
       <table class="texts table" ref={table} data-complete={written ? '' : undefined}>
-        <TableHead headings={[null, ...languages.map((lang) => <span lang={lang}>{languageName(lang)}</span>)]} />
+        <TableHead headings={[null, ...columns.map((lang) => <span lang={lang}>{languageName(lang)}</span>)]} />
         {[...new Set(shown.map(({ item }) => item))].map((id) => (
           <tbody key={id} data-texts={id}>
             <tr>
-              <th scope="rowgroup" colSpan={languages.length + 1}>
+              <th scope="rowgroup" colSpan={columns.length + 1}>
                 {id ? `${i18n.number(state.order.indexOf(id) + 1)}. ` : ''}
                 <UserText text={state.items[id]?.title ?? t('texts_workshop')} />
                 {isLocked(state, state.items[id]) && <p class="small soft">{t('texts_locked')}</p>}
@@ -157,7 +170,7 @@ function TranslationTable({ only_outdated = false, only_missing, item: wanted })
               .map((row) => (
                 <tr key={row.key} data-path={row.path} data-text={row.label}>
                   <th scope="row">{joinFacts(t(row.label), row.project && `\u2066${row.project.option}\u2069`)}</th>
-                  {languages.map((lang) => (
+                  {columns.map((lang) => (
                     <Cell key={lang} {...{ row, lang, languages }} save={(cells) => save(row.key, cells)} />
                   ))}
                 </tr>
