@@ -12,7 +12,7 @@ import { QUESTIONS_MAX, isSurvey, surveyQuestions } from '../survey/survey.js';
 import { QUARTERS } from '../../shared/quarters.js';
 import { QUESTIONS, build } from './item_draft.js';
 import { newQuestion } from './paste_options.js';
-import { readyMadeItems } from './ready_made.js';
+import { readyMadeItems, readyMadePlace } from './ready_made.js';
 import { isLocked } from './undo.js';
 
 const OFFER_MS = 8000;
@@ -62,13 +62,13 @@ export function addReasons(desk) {
   add(desk, reasonsDefinition({ vote }, workshop?.languages ?? []));
 }
 
-/** After the selected item. @param {Desk} desk @param {Parameters<typeof readyMadeItems>[0]} name */
+/** After the selected item, and those that belong with it. @param {Desk} desk @param {Parameters<typeof readyMadeItems>[0]} name */
 export async function addReadyMade(desk, name) {
   if (!hasRoom(desk, 'vote')) return;
   const languages = desk.state.workshop?.languages ?? [],
     items = readyMadeItems(name, languages, () => newId('vote')).map((item) => withWordLanguages(item, languages)),
     order = desk.editor.order(),
-    before = order.slice(0, order.indexOf(desk.editor.selected() ?? '') + 1 || order.length);
+    before = order.slice(0, readyMadePlace(order, desk.state.items, desk.editor.selected() ?? ''));
   const commands = items.map((what, at) => ({
     do: /** @type {const} */ ('add'),
     what,
