@@ -191,8 +191,9 @@ struct plan_vision {
 // requests and needs nothing.
 struct funding_status {
     rational committed{}, requested{}, surplus{};
-    cost_band needed{};      // without an upper bound if a cost has none, or is unknown
-    rational unrequested{};  // the least that is needed and has not been requested
+    cost_band needed{};               // without an upper bound if a cost has none, or is unknown
+    rational unrequested{};           // the least that is needed and has not been requested
+    rational committed_to_dropped{};  // in a total, whose `committed` is only that of active projects
 };
 
 struct plan_totals {

@@ -32,7 +32,7 @@ std::optional<std::string> export_option_problem(const export_options& with, con
     if (!is_of_round && (!with.item.empty() || with.round != 0))
         return "--item and --round need --format blt, preflib, pabulib or abif";
     if (with.as == "adopted" && !hall::has_plan_versions(format))
-        return "--as adopted needs --format strategy, preview, plan, report or slides";
+        return "--as adopted needs --format strategy, strategy-slides, preview, plan, report or slides";
     if (auto why = hall::plan_choice_problem(plan_choice_of(with), format, "--")) return why;
     if (with.omits_annex && format != "report") return "--no-annex needs --format report";
     if (!with.passphrase_file.empty() && format != "workshop" && format != "template")

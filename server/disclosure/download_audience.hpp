@@ -28,6 +28,7 @@ inline constexpr std::array declared_downloads{
     declared_download{"minutes.docx", download_audience::organisers},
     declared_download{"progress.docx", download_audience::organisers},
     declared_download{"slides.pptx", download_audience::organisers},
+    declared_download{"strategy.pptx", download_audience::organisers},
     declared_download{"agenda.json", download_audience::organisers},
     declared_download{"comparison.json", download_audience::organisers},
     declared_download{"attendance.xlsx", download_audience::organisers},

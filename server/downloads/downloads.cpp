@@ -17,6 +17,7 @@
 #include "server/assets/pages.hpp"
 #include "server/platform/clock.hpp"
 #include "server/record/state/hidden_text.hpp"
+#include "server/downloads/office_file.hpp"
 
 #include <sawt/log_seal.hpp>
 
@@ -31,6 +32,7 @@ namespace sawt::hall {
 namespace {
 
 constexpr std::string_view word_type = "application/vnd.openxmlformats-officedocument.wordprocessingml.document";
+constexpr std::string_view slides_type = "application/vnd.openxmlformats-officedocument.presentationml.presentation";
 constexpr std::string_view excel_type = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
 
 constexpr std::array kinds{
@@ -43,8 +45,8 @@ constexpr std::array kinds{
     download_kind{download_format::agenda, "agenda", "agenda.json", "-agenda.json", "application/json; charset=utf-8"},
     download_kind{download_format::comparison, "comparison", "comparison.json", "-comparison.json",
         "application/json; charset=utf-8"},
-    download_kind{download_format::slides, "slides", "slides.pptx", "-slides.pptx",
-        "application/vnd.openxmlformats-officedocument.presentationml.presentation"},
+    download_kind{download_format::slides, "slides", "slides.pptx", "-slides.pptx", slides_type},
+    download_kind{download_format::strategy_slides, "strategy-slides", "strategy.pptx", "-strategy.pptx", slides_type},
     download_kind{download_format::minutes, "minutes", "minutes.docx", "-minutes.docx", word_type},
     download_kind{download_format::strategy, "strategy", "strategy.docx", "-strategy.docx", word_type},
     download_kind{download_format::progress, "progress", "progress.docx", "-progress.docx", word_type},
@@ -179,7 +181,8 @@ std::string file_name_suffix(const exporting::minutes& told, download_format for
     const strategy_plan& plan = told.strategy.plan;
     const std::string tag = "-" + exporting::report_language(told.plan, language);
     if (plan.is_version) return "-version-" + std::to_string(plan.version->number) + tag;
-    if (!plan.period) return format == download_format::strategy ? tag : "";
+    if (!plan.period)
+        return format == download_format::strategy || format == download_format::strategy_slides ? tag : "";
     const auto& issued = plan.period->issued;
     return (issued ? "-report-" + std::to_string(issued->number) : "-draft-" + plan.period->to) + tag;
 }
@@ -200,7 +203,8 @@ std::string plan_html(const exporting::minutes& told, std::string_view language)
 
 bool is_office_document(download_format format) {
     return format == download_format::plan || format == download_format::minutes ||
-        format == download_format::strategy || format == download_format::progress || format == download_format::slides;
+        format == download_format::strategy || format == download_format::progress ||
+        format == download_format::slides || format == download_format::strategy_slides;
 }
 
 exporting::content::document_kind document_kind_of(const exporting::minutes& told, download_format format) {
@@ -223,23 +227,14 @@ std::string preview_html(const exporting::minutes& told, std::string_view langua
 boost::system::result<platform::file> make_document(
     const exporting::minutes& told, download_format format, std::string_view language) {
     const exporting::voice in = document_voice(told, language);
-    auto archive = zip_archive::make(told.until);
-    if (!archive) return archive.error();
     const exporting::ooxml::package package = format == download_format::slides
         ? exporting::results_presentation(in, told)
+        : format == download_format::strategy_slides
+        ? exporting::strategy_presentation(in, told)
         : exporting::word_document(in,
               format == download_format::progress ? exporting::progress_report(in, told)
                                                   : exporting::strategy_of(in, told, document_kind_of(told, format)));
-    for (const auto& [name, content] : package.parts) archive->add(name, content);
-    for (const auto& [name, parts] : package.workbooks) {
-        auto workbook = zip_archive::make(told.until);
-        if (!workbook) return workbook.error();
-        for (const auto& [part, content] : parts) workbook->add(part, content);
-        const auto file = std::move(*workbook).finish();
-        if (!file) return file.error();
-        archive->add_stored(name, *file);
-    }
-    return std::move(*archive).finish();
+    return office_file(package, told.until);
 }
 
 boost::system::result<platform::file> make_workbook(const entry_pass& entries, std::string_view language) {
@@ -299,6 +294,9 @@ boost::system::result<platform::file> make_hand_over(
             const auto minutes = make_document(told, download_format::minutes, language);
             if (!minutes) return minutes.error();
             archive->add_stored(folder + "minutes-" + language + ".docx", *minutes);
+            const auto deck = make_document(told, download_format::strategy_slides, language);
+            if (!deck) return deck.error();
+            archive->add_stored(folder + "strategy-" + language + ".pptx", *deck);
         }
         const auto slides = make_document(told, download_format::slides, language);
         if (!slides) return slides.error();
@@ -382,6 +380,7 @@ int replay_share(download_format format) {
         case download_format::progress:
         case download_format::preview:
         case download_format::slides:
+        case download_format::strategy_slides:
         case download_format::comparison:
         case download_format::agenda: break;
     }

@@ -40,7 +40,8 @@ enum class download_format : std::uint8_t {
     progress,
     preview,
     votes,
-    votes_csv
+    votes_csv,
+    strategy_slides
 };
 
 inline bool is_csv(download_format format) {

@@ -14,7 +14,8 @@ bool is_report_day(const std::string& day) {
 }  // namespace
 
 bool has_plan_versions(std::string_view format) {
-    return format == "strategy" || format == "preview" || format == "plan" || format == "report" || format == "slides";
+    return format == "strategy" || format == "preview" || format == "plan" || format == "report" ||
+        format == "slides" || format == "strategy-slides";
 }
 
 std::optional<std::string> plan_choice_problem(

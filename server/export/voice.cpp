@@ -44,10 +44,23 @@ voice::voice(std::string_view code, std::span<const std::string> workshop_langua
 
 std::string voice::text(const local_text& written) const {
     for (const auto& [language, wording] : written.by_language)
-        if (language == code_) return wording;
+        if (language == code_) return with_names_translated(wording);
     for (const auto& [language, wording] : written.by_language)
         if (std::string found = translation(wording); found != wording) return found;
     return std::string(text_in(written, text_keys_));
+}
+
+std::string voice::with_names_translated(std::string sentence) const {
+    constexpr std::string_view opening = "\u2068", closing = "\u2069";
+    for (std::size_t at = sentence.find(opening); at != std::string::npos; at = sentence.find(opening, at)) {
+        at += opening.size();
+        const std::size_t end = sentence.find(closing, at);
+        if (end == std::string::npos) break;
+        const std::string name = translation(std::string_view(sentence).substr(at, end - at));
+        sentence.replace(at, end - at, name);
+        at += name.size();
+    }
+    return sentence;
 }
 
 std::string voice::translation(std::string_view wording) const {

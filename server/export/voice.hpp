@@ -64,6 +64,7 @@ public:
     using filling = std::vector<std::pair<std::string_view, std::string>>;
     std::string sheet(std::string_view key, const filling& with = {}, const rational& n = 0) const;
 
+    // Names between isolates, as in the explanation of a count, are translated too.
     std::string text(const local_text& written) const;
 
     // The workshop's translation of this wording, or else the wording itself.
@@ -85,6 +86,8 @@ public:
     const number_style& style() const { return style_; }
 
 private:
+    std::string with_names_translated(std::string sentence) const;
+
     std::string code_;
     std::string wording_tag_;
     std::vector<std::string> text_keys_;

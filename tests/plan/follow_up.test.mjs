@@ -70,7 +70,7 @@ test('without an approval, the plan as adopted has no status and news, and claim
   }
   assert.match(
     (await exported('--format', 'csv')).stderr,
-    /--as adopted needs --format strategy, preview, plan, report or slides/,
+    /--as adopted needs --format strategy, strategy-slides, preview, plan, report or slides/,
   );
 });
 
@@ -81,7 +81,8 @@ test('a year later, page, report, ZIP, Word file and workbook agree on statuses,
     statuses = ['Done', 'Not started', 'In progress'],
     timeline = ['Not started', 'In progress', 'Done', 'In progress'];
   for (const html of [await planPage('en'), String(await day.file('report.html?lang=en')), offline]) {
-    assert.equal(totalsIn(html), 'Done: 1 In progress: 1 Not started: 1 Dropped: 0 Overdue: 1');
+    assert.equal(totalsIn(html), 'Done: 1 In progress: 1 Not started: 0 Dropped: 0 Overdue: 1');
+    assert.match(html, /Not started<\/bdi><\/span><small><bdi>Not selected/, 'it has news, but is in no count');
     assert.deepEqual(
       [...html.matchAll(/<td [^>]*><span data-status="[^"]*">(.*?)<\/span>/g)].map(([, label]) => textOf(label)),
       [...statuses, 'Overdue', ...timeline],
@@ -138,10 +139,16 @@ test('the day’s check code still proves the votes, and the recount keeps the g
 
 test('the French plan marks what is not translated, and the Arabic plan keeps its words', async () => {
   const [french, arabic] = [await wordTable('fr', 'Avancement'), await wordTable('ar', 'سير التنفيذ')];
-  assert.deepEqual([french[0][1].slice(0, -1), french[0][4]], [['Acheter un appareil d’essai'], [news.french]]);
-  assert.match(french[0][1].at(-1), /^Modifié par les organisateurs\s: Responsable, Coût estimé, Indicateur/);
-  assert.deepEqual(french[2][4], [news.other, 'non traduit']);
-  assert.deepEqual([arabic[0][1].slice(0, -1), arabic[0][4]], [[written[1][0].what], [news.first]]);
+  assert.deepEqual(
+    [french[0][1].slice(0, -1), french[0][4].slice(0, -1)],
+    [['Acheter un appareil d’essai'], [news.french]],
+  );
+  assert.match(
+    french[0][1].at(-1),
+    /^Complété ou modifié par les organisateurs\s: Responsable, Coût estimé, Indicateur/,
+  );
+  assert.deepEqual(french[2][4].slice(0, -1), [news.other, 'non traduit']);
+  assert.deepEqual([arabic[0][1].slice(0, -1), arabic[0][4].slice(0, -1)], [[written[1][0].what], [news.first]]);
   assert.match(await planPage('fr'), /تأخر التمويل<\/bdi><small data-untranslated>non traduit/);
   assert.doesNotMatch(await planPage('ar'), /<small data-untranslated/);
 });

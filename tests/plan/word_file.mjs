@@ -71,8 +71,20 @@ export function chartsOf(files, folder) {
       points = (xml, tag) => all(all(xml, new RegExp(`<c:${tag}>(.*?)</c:${tag}>`, 'g'))[0], /<c:v>(.*?)<\/c:v>/g),
       values = series.map((xml) => points(xml, 'val').map(Number));
     const sheet = unzipped(files.get(`${folder}/embeddings/chart${number}.xlsx`)).get('xl/worksheets/sheet1.xml');
+    // Each point of an indicator's chart, with its series and its day.
+    const dated = series
+      .filter((xml) => xml.includes('<c:smooth'))
+      .flatMap((xml) =>
+        points(xml, 'xVal').map((day, at) => [
+          `${cellText(points(xml, 'tx')[0])} ${new Date(Date.UTC(1899, 11, 30 + Number(day))).toISOString().slice(0, 10)}`,
+          Number(points(xml, 'yVal')[at]),
+        ]),
+      );
     charts.push({
-      drawn: points(series[0], 'cat').map((label, at) => [cellText(label), ...values.map((list) => list[at])]),
+      drawn:
+        dated.length > 0
+          ? dated
+          : points(series[0], 'cat').map((label, at) => [cellText(label), ...values.map((list) => list[at])]),
       stored: all(sheet, /<row [^>]*>(.*?)<\/row>/g)
         .slice(1)
         .map((row) => [cellText(all(row, /<t>(.*?)<\/t>/g)[0]), ...all(row, /<v>(.*?)<\/v>/g).map(Number)]),

@@ -6,9 +6,13 @@ import { test } from 'node:test';
 import { verify } from '../../web/recount/verify.js';
 import { named } from '../browser/room/taken_home.mjs';
 import { readCsv } from '../browser/room/recount.mjs';
-import { agendaOf } from '../support/agenda.mjs';
+import { wordText } from '../documents/office_text.mjs';
+import { changesOf, record } from '../plan/register.mjs';
+import { agendaOf, poll } from '../support/agenda.mjs';
 import { connect, Facilitator } from '../support/client.mjs';
+import { call } from '../support/http.mjs';
 import { Server } from '../support/server.mjs';
+import { holdVote } from '../workspaces/programme.mjs';
 
 const GROUP_LIMIT = 5;
 const ANSWERS = [14, 4000, 9, 3, 22, 31, 12, 18, 40, 7, 25, 11, 16, 28, 8, 35, 13];
@@ -118,6 +122,37 @@ test('only the organisers get a sensitive total, also as a baseline', async (t) 
     ({ entry: base } = await desk.act('plan', { base, set: { [`${row}/baseline`]: baseline } }));
     const page = await server.get(`/plan/${server.code}?lang=en`);
     assert.equal(/Withheld to protect/.test(page), is_withheld, baseline);
+  }
+});
+
+test('a sensitive baseline is in no chart, and only the organisers see that it was revised', async (t) => {
+  const { server, desk } = await asked(t, [...SMALL, 487_000]),
+    jobs = { subject: 'strategy', indicator: 'a' },
+    set = (place, values) => record(server, { changes: changesOf(place, values) }),
+    approve = (number) => record(server, { approve: { number, body: 'Sample board', date: '2025-01-01' } });
+  await desk.act('add', {
+    what: poll('aims', { role: 'priorities', options: ['a', 'b'].map((id) => ({ id, text: id })) }),
+  });
+  await holdVote(server, desk, 'aims', [{ choice: 'a' }]);
+  await desk.act('show', { view: 'plan' });
+  await set({ subject: 'strategy' }, { published: 'on' });
+  await set(jobs, { name: 'Jobs', baseline: '487063', baseline_date: '2024' });
+  for (const key of ['2025-03', '2025-09']) await set({ ...jobs, key }, { reading: '70' });
+  await approve(1);
+  const charts = (await server.read('report.html?lang=en')).match(/<figure data-trend.*<\/figure>/s)[0],
+    report = wordText(Buffer.from(await (await call(server, 'progress.docx?lang=en')).arrayBuffer()));
+  assert.doesNotMatch(charts, /\d{3},\d{3}(?! )|487/);
+  assert.match(report, /\[chart: Reading 2025-03-31 = 70 · Reading 2025-09-30 = 70\]/);
+  await set(jobs, { baseline: '60' });
+  for (const next of [2, 3]) {
+    const page = await server.get(`/plan/${server.code}?lang=en`),
+      own = await server.read('strategy.html?lang=en');
+    assert.match(page, /data-trend/);
+    assert.doesNotMatch(page, /\d\d\d,\d\d\d</);
+    assert.doesNotMatch(page, /487,?063/);
+    assert.match(own, /487,063/);
+    assert.doesNotMatch(own, /487,063(?!.{0,30}do not publish)/);
+    await approve(next);
   }
 });
 

@@ -29,8 +29,12 @@ export function latestNews({ timeline = [] }, lang) {
 /** The day that an update describes. @param {import('./wire.js').ProjectUpdate} update */
 export const dayOfUpdate = ({ day, at }) => day ?? localDay(at);
 
-/** Whether the organisers, and not a vote, put it in the plan. @param {Pick<PlanProject, 'origin' | 'taken_up'>} project */
-export const isAddedByOrganisers = ({ origin, taken_up }) => origin === 'organisers' || !!taken_up;
+/** @param {Pick<PlanProject, 'origin' | 'by_review'>} project */
+export const isFromReview = ({ origin, by_review }) => origin === 'review' || !!by_review;
+
+/** Whether the organisers, and not a vote, put it in the plan. @param {Pick<PlanProject, 'origin' | 'taken_up' | 'by_review'>} project */
+export const isAddedByOrganisers = (project) =>
+  !isFromReview(project) && (project.origin === 'organisers' || !!project.taken_up);
 
 /**
  * The approved values that were revised since. `null` and "" mean that it was approved without one.

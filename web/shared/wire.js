@@ -191,6 +191,7 @@ export const BYE = 'bye';
  * @property {boolean} sample
  * @property {boolean} [rehearsal] a sample that is a copy of another workshop
  * @property {number} [head_count] for staff
+ * @property {string} [review_of] for staff: the join code of the plan that it reviews
  * @property {boolean} [archived]
  * @property {Lang[]} languages
  * @property {Record<Lang, import('./languages.js').Language>} [locales] of its languages without a complete catalogue
@@ -287,7 +288,7 @@ export const BYE = 'bye';
 /** @typedef {{reason:string, retry_ms:number|null, text:string}} Bye */
 /** @typedef {{above:number, upto?:number}} Cost both are the same for an exact amount */
 /** @typedef {{item:string, votes?:Wire, over:{text:T, votes?:Wire}[]}} Runoff */
-/** @typedef {Omit<Project, 'cost'> & {item:string, id:string, table:string, number?:string, cost?:Cost, void?:boolean, chosen?:boolean, planned?:boolean, funding?:{amount:number, money:string, in_other_currency?:true}, votes?:number, helpers?:number, translations?:Translations, status?:ProjectStatus, timeline?:ProjectUpdate[], adopted_by?:string, subject:string, origin?:'budget-vote'|'organisers', taken_up?:boolean, changed?:string[], approved?:{cost?:Cost, by:string}}} PlanProject */
+/** @typedef {Omit<Project, 'cost'> & {item:string, id:string, table:string, number?:string, cost?:Cost, void?:boolean, chosen?:boolean, planned?:boolean, funding?:{amount:number, money:string, in_other_currency?:true}, votes?:number, helpers?:number, translations?:Translations, status?:ProjectStatus, timeline?:ProjectUpdate[], adopted_by?:string, subject:string, origin?:'budget-vote'|'organisers'|'review', by_review?:string, taken_up?:boolean, changed?:string[], approved?:{cost?:Cost, by:string}}} PlanProject */
 /** @typedef {{option:string, text:T, share?:Wire, percent?:string, vote?:{item:string, ballots:number, points:boolean, weighted:boolean}, people?:number, ideas?:number, answers?:T[], void?:T, tied_with?:T[], runoff?:Runoff, dropped_by_room?:boolean, projects:PlanProject[]}} Objective */
 /** @typedef {{is:string, text:T}} LooseEnd what tomorrow's calls are about */
 /** @typedef {{item:string, round:number, check?:string, ballots:number, voters:number, money?:string, cost?:Cost, remaining_cost?:Cost, current_cost?:Cost, approved_cost?:Cost, version?:{number:number, date:string}, adopted?:Plan, dropped?:number, uncosted?:number, costed?:number, covers?:'chosen'|'all', equal?:T, tracked?:boolean, points?:boolean, weighted?:boolean, objectives:Objective[], not_adopted?:Objective[], open:LooseEnd[]}} Plan the strategy, followed back from the log */

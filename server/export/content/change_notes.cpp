@@ -11,7 +11,9 @@ namespace sawt::exporting {
 
 namespace {
 
-bool is_from_organisers(const plan_project& of) { return of.origin == project_origin::organisers; }
+bool is_from_organisers(const plan_project& of) { return of.origin == project_origin::organisers && !of.selected_by; }
+
+bool is_taken_up_without_vote(const plan_project& of) { return of.is_taken_up && !is_from_review(of); }
 
 std::string earlier_values(const voice& in, const plan_project& of, const std::string& question,
     const std::string& room, const std::string& approved, const std::string& now) {
@@ -33,6 +35,18 @@ std::string approved_total_note(const voice& in, const strategy_plan& plan, cons
         in, known_cost_text(in, plan.totals.approved_cost, money), known_cost_text(in, plan.totals.cost, money));
 }
 
+std::string first_total_note(const voice& in, const strategy_plan& plan) {
+    if (plan.versions.empty() || plan.versions.front().cost == plan.totals.approved_cost) return {};
+    const version_summary& first = plan.versions.front();
+    return in(words::pair, version_label(in, first.version), or_dash(known_cost_text(in, first.cost, plan.money)));
+}
+
+std::string first_targets_note(const voice& in, const strategy_plan& plan) {
+    if (plan.totals.first_targets_due == 0) return {};
+    return in(words::pair, version_label(in, plan.versions.front().version),
+        in(words::n_of_m, in.number(plan.totals.first_targets_met), in.number(plan.totals.first_targets_due)));
+}
+
 std::string cost_note(const voice& in, const plan_project& of, const std::string& money) {
     return earlier_values(in, of, "cost", known_cost_text(in, of.room_cost, money),
         known_cost_text(in, of.approved ? of.approved->cost : of.cost, money), known_cost_text(in, of.cost, money));
@@ -48,10 +62,15 @@ std::string deadline_note(const voice& in, const plan_project& of) {
         due_text(in, of.by));
 }
 
+bool is_from_review(const plan_project& of) { return of.selected_by || of.origin == project_origin::review; }
+
 std::string origin_note(const voice& in, const plan_project& of) {
     if (is_from_organisers(of)) return std::string(in(words::change_own_project));
     std::vector<std::string> notes, questions;
-    if (of.is_taken_up) notes.emplace_back(in(words::change_taken_up));
+    if (is_from_review(of))
+        notes.push_back(of.selected_by ? in(words::review_selected, due_text(in, of.selected_by->date))
+                                       : std::string(in(words::review_project)));
+    if (is_taken_up_without_vote(of)) notes.emplace_back(in(words::change_taken_up));
     if (of.is_dropped_by_room) notes.emplace_back(in(words::change_deselected));
     for (const std::string_view question : project_questions)
         if (of.changed_answers.contains(std::string(question))) questions.emplace_back(answer_name(in, question));
@@ -61,16 +80,28 @@ std::string origin_note(const voice& in, const plan_project& of) {
 }
 
 std::string organisers_changes_text(const voice& in, const strategy_plan& plan) {
+    std::vector<std::string> added, edited;
+    for (const plan_project* one : planned_projects(plan)) {
+        const bool is_added = is_from_organisers(*one) || is_taken_up_without_vote(*one);
+        if (is_added || !one->changed_answers.empty())
+            (is_added ? added : edited).push_back(one->number.empty() ? isolated(one->what) : in.digits(one->number));
+    }
+    return joined_nonempty({added.empty() ? "" : in(words::change_projects, joined(added, in(words::and_))),
+                               edited.empty() ? "" : in(words::change_details, joined(edited, in(words::and_)))},
+        " ");
+}
+
+std::string review_projects_text(const voice& in, const strategy_plan& plan) {
     std::vector<std::string> numbers;
     for (const plan_project* one : planned_projects(plan))
-        if (is_from_organisers(*one) || one->is_taken_up || !one->changed_answers.empty())
-            numbers.push_back(one->number.empty() ? isolated(one->what) : in.digits(one->number));
-    return numbers.empty() ? "" : in(words::change_projects, joined(numbers, in(words::and_)));
+        if (is_from_review(*one)) numbers.push_back(in.digits(one->number));
+    return numbers.empty() ? "" : in(words::review_projects, joined(numbers, in(words::and_)));
 }
 
 bool has_rooms_projects(const strategy_plan& plan) {
-    return std::ranges::all_of(planned_projects(plan),
-        [](const plan_project* one) { return one->is_active() && !one->is_taken_up && !is_from_organisers(*one); });
+    return std::ranges::all_of(planned_projects(plan), [](const plan_project* one) {
+        return one->is_active() && !one->is_taken_up && !is_from_organisers(*one) && !is_from_review(*one);
+    });
 }
 
 }  // namespace sawt::exporting

@@ -1,4 +1,4 @@
-// The tables of revisions since the approval, and of corrections to the previous report.
+// The tables of revisions and corrections, of a review's decisions, and of the approved versions.
 #include "server/export/content/plan_changes.hpp"
 
 #include "server/export/content/indicator_text.hpp"
@@ -7,6 +7,7 @@
 #include "server/export/content/strategy_parts.hpp"
 #include "server/export/html.hpp"
 #include "server/export/words.hpp"
+#include "server/export/content/sheet_text.hpp"
 
 #include <algorithm>
 
@@ -39,22 +40,30 @@ std::string change_name(const voice& in, const plan_difference& of) {
 }
 
 // A project's own translation of its title comes before the workshop's.
-std::string changed_subject(const voice& in, const strategy_plan& plan, const plan_difference& of) {
+template <class Change> std::string changed_title(const voice& in, const strategy_plan& plan, const Change& of) {
     std::string title = in.text(of.title);
     for_each_priority(plan, [&](const plan_objective& priority) {
         for (const plan_project& one : priority.projects)
             if (one.subject == of.subject && !one.what.empty()) title = one.what;
     });
+    return title;
+}
+
+std::string changed_subject(const voice& in, const strategy_plan& plan, const plan_difference& of) {
+    const std::string title = changed_title(in, plan, of);
     if (title.empty() && of.number.empty()) return std::string(in(words::framework_goal));
     return joined_nonempty({in.digits(of.number), isolated(title)}, " ");
 }
 
-strategy_cell changed_figure(const voice& in, const plan_figure& of, bool is_measure, const std::string& money) {
+strategy_cell changed_figure(
+    const voice& in, const plan_figure& of, const plan_difference& change, const std::string& money) {
+    const bool is_measure = change.is == plan_difference::kind::measure;
     const std::string unit = in.translation(of.unit), date = month_or_year_text(in, of.date);
     std::vector<std::string> texts{known_cost_text(in, of.amount, money)};
     if (of.number) {
         const std::string figure = figure_text(in, unit, *of.number);
         texts.push_back((of.bound ? bounded_text(in, *of.bound, figure) : figure) + unit_suffix(unit));
+        if (change.is_confidential) texts.back() = in(words::indicator_confidential, texts.back());
     }
     if (is_measure && !unit.empty()) texts.push_back(isolated(unit));
     if (is_measure && of.kind) texts.emplace_back(indicator_kind_name(in, *of.kind));
@@ -65,8 +74,19 @@ strategy_cell changed_figure(const voice& in, const plan_figure& of, bool is_mea
     return text.empty() ? plain_cell(or_dash(date)) : strategy_cell{text, date};
 }
 
+std::string review_votes_text(const voice& in, const review_decision& of) {
+    return of.ballots == 0 ? "" : in(words::n_of_m, in.number(of.votes), in.number(of.ballots));
+}
+
 // Who decided it and from when, and why. Each of several reasons has its date.
 std::pair<strategy_cell, strategy_cell> change_causes(const voice& in, const plan_difference& of) {
+    if (!of.causes.empty() && of.causes.back().decision) {
+        const review_decision& vote = *of.causes.back().decision;
+        const std::string votes = review_votes_text(in, vote),
+                          check = in(words::pair, in(words::check_code), "\n" + isolated(vote.check));
+        return {strategy_cell{std::string(in(words::review_participants)), due_text(in, vote.date)},
+            votes.empty() ? plain_cell(check) : strategy_cell{in(words::pair, in(words::review_votes), votes), check}};
+    }
     std::vector<std::string> reasons;
     for (const plan_cause& one : of.causes) {
         if (one.reason.empty()) continue;
@@ -82,25 +102,95 @@ std::pair<strategy_cell, strategy_cell> change_causes(const voice& in, const pla
 
 std::vector<strategy_cell> change_row(const voice& in, const strategy_plan& plan, const plan_difference& of) {
     const std::string subject = changed_subject(in, plan, of), indicator = in.text(of.indicator_name);
-    const bool is_measure = of.is == plan_difference::kind::measure;
     return {plain_cell(change_name(in, of)),
         indicator.empty() ? plain_cell(subject) : strategy_cell{indicator, subject},
-        changed_figure(in, of.before, is_measure, plan.money), changed_figure(in, of.after, is_measure, plan.money)};
+        changed_figure(in, of.before, of, plan.money), changed_figure(in, of.after, of, plan.money)};
 }
 
-}  // namespace
-
-strategy_part revisions_part(const voice& in, const strategy_plan& plan) {
+strategy_part listed_revisions(
+    const voice& in, const strategy_plan& plan, const std::vector<plan_difference>& revisions) {
     strategy_part part = table_part(in, plan.is_version ? words::changes_since_version : words::changes_since_approval,
         {words::change_kind, words::change_subject, plan.is_version ? words::change_before : words::change_approved,
             words::change_now, words::change_decided_by, words::reason},
         {14, 22, 15, 15, 15, 19});
-    for (const plan_difference& one : plan.revisions) {
+    for (const plan_difference& one : revisions) {
         auto& row = part.table.rows.emplace_back(change_row(in, plan, one));
         const auto [who, why] = change_causes(in, one);
         row.insert(row.end(), {who, why});
     }
     return part;
+}
+
+strategy_part review_decisions_part(const voice& in, const strategy_plan& plan) {
+    constexpr std::array outcomes{
+        words::review_continues, words::review_stops, words::review_starts, words::review_waits, words::review_joins};
+    strategy_part part = table_part(in, words::review_decisions,
+        {words::number_sign, words::plan_project, words::review_participants, words::review_votes, words::check_code,
+            words::change_organisers},
+        {6, 24, 22, 13, 15, 20});
+    for (const review_decision& one : plan.decisions)
+        part.table.rows.push_back({plain_cell(or_dash(in.digits(one.number))), plain_cell(changed_title(in, plan, one)),
+            {std::string(in(outcomes.at(static_cast<std::size_t>(one.outcome)))), due_text(in, one.date)},
+            plain_cell(or_dash(review_votes_text(in, one))), plain_cell(one.check),
+            {std::string(in(one.is_accepted ? words::review_accepted : words::review_declined)),
+                without_directions(in.translation(one.reason)), !one.is_accepted}});
+    return part;
+}
+
+strategy_part approved_versions_part(const voice& in, const strategy_plan& plan) {
+    strategy_part part = table_part(in, words::versions_title,
+        {words::plan_title, words::change_decided_by, words::check_code, words::objective_projects, words::plan_cost},
+        {14, 33, 15, 11, 27});
+    part.table.amount_columns = 2;
+    for (const version_summary& one : plan.versions)
+        part.table.rows.push_back({plain_cell(version_label(in, one.version)),
+            {or_dash(in.translation(one.version.body)), due_text(in, one.version.date)}, plain_cell(one.version.check),
+            plain_cell(in.number(one.projects)), plain_cell(known_cost_text(in, one.cost, plan.money))});
+    return part;
+}
+
+std::vector<const review_decision*> declined_decisions(const strategy_plan& plan) {
+    std::vector<const review_decision*> all;
+    for (const review_decision& one : plan.decisions) {
+        std::erase_if(all, [&](const review_decision* earlier) { return earlier->subject == one.subject; });
+        if (!one.is_accepted) all.push_back(&one);
+    }
+    return all;
+}
+
+}  // namespace
+
+std::string kept_against_review_note(const voice& in, const strategy_plan& plan, const plan_project& of) {
+    for (const review_decision* one : declined_decisions(plan))
+        if (one->subject == of.subject && one->outcome == review_outcome::stops && of.is_active())
+            return std::string(in(words::review_kept));
+    return {};
+}
+
+std::string declined_decisions_text(const voice& in, const strategy_plan& plan) {
+    std::string titles;
+    for (const review_decision* one : declined_decisions(plan))
+        titles.append(titles.empty() ? "" : in(words::and_)).append(quoted_name(in, changed_title(in, plan, *one)));
+    return titles.empty() ? "" : in(words::review_overruled, titles);
+}
+
+strategy_part revisions_part(const voice& in, const strategy_plan& plan) {
+    return listed_revisions(in, plan, plan.revisions);
+}
+
+std::vector<strategy_part> plan_history_parts(const voice& in, const strategy_plan& plan) {
+    std::vector<strategy_part> parts;
+    append_filled(parts, {review_decisions_part(in, plan), approved_versions_part(in, plan)});
+    // The changes of a version itself are in revisions_part.
+    for (std::size_t i = 1; i + (plan.is_version ? 1 : 0) < plan.versions.size(); ++i) {
+        const version_summary& one = plan.versions[i];
+        strategy_part part = subsection(listed_revisions(in, plan, one.revisions));
+        part.title = in(words::changes_in_version, in.number(std::uint64_t{one.version.number}));
+        part.table.heads[2] = version_label(in, plan.versions[i - 1].version);
+        part.table.heads[3] = version_label(in, one.version);
+        append_filled(parts, {std::move(part)});
+    }
+    return parts;
 }
 
 strategy_part corrections_part(const voice& in, const strategy_plan& plan) {

@@ -6,6 +6,7 @@
 #include "server/export/html.hpp"
 #include "server/export/words.hpp"
 #include "server/export/content/plan_changes.hpp"
+#include "server/export/content/partner_requests.hpp"
 
 #include <algorithm>
 
@@ -13,46 +14,120 @@ namespace sawt::exporting {
 
 namespace {
 
-std::string needed_text(const voice& in, const cost_band& needed, const std::string& money) {
+std::string with_currency(const voice& in, word head, const std::string& money) {
+    return std::string(in(head)) + (money.empty() ? "" : " (" + money + ")");
+}
+
+// Two if any amount in the plan has a fraction, so that the digits of a column line up.
+unsigned amount_decimals(const strategy_plan& plan) {
+    const auto has_fraction = [](const rational& amount) { return !to_decimal(amount).part.empty(); };
+    for (const plan_project* one : planned_projects(plan)) {
+        if (one->cost && (has_fraction(one->cost->above) || has_fraction(one->cost->upto.value_or(0)))) return 2;
+        if (std::ranges::any_of(one->details.funding, has_fraction, &funding_source::amount)) return 2;
+    }
+    return 0;
+}
+
+// The ends of the ranges have a column each, so that a reader can add them up.
+class budget_writer {
+public:
+    budget_writer(const voice& in, const strategy_plan& plan, const cost_band& total, strategy_table& to)
+        : in_(in),
+          to_(to),
+          decimals_(amount_decimals(plan)),
+          is_exact_(total.upto == total.above),
+          is_funded_(has_funding(plan)) {
+        add_column(is_exact_ ? words::plan_cost : words::document_at_least, plan.money);
+        if (!is_exact_) add_column(words::document_at_most, plan.money);
+        if (is_funded_) add_column(words::funding_committed, plan.money);
+        if (is_funded_) add_column(words::funding_needed, plan.money);
+    }
+
+    void add_project(const plan_project& one) {
+        add_row(number_cell(in_, one).text, one.what,
+            one.is_active() ? cost_cells(one.cost) : std::vector{plain_cell(in_(words::report_dropped))},
+            counted_cost_note(in_, one, ""),
+            one.is_active() ? funding_of(one) : funding_status{.needed = {0, rational(0)}});
+    }
+
+    void add_sum(std::string_view number, std::string_view name, const plan_totals& sum, const std::string& note = "") {
+        add_row(number, name, cost_cells(sum.cost), note, sum.funding);
+    }
+
+private:
+    void add_column(word head, const std::string& money) {
+        constexpr int width = 15;
+        to_.heads.push_back(with_currency(in_, head, money));
+        to_.widths.push_back(width);
+        to_.widths[1] -= width;
+        ++to_.amount_columns;
+    }
+
+    std::string amount(const rational& value) const { return written(with_decimals(value, decimals_), in_.style()); }
+
+    std::vector<strategy_cell> cost_cells(const std::optional<cost_band>& cost) const {
+        if (!cost) return {plain_cell(in_(words::funding_unknown))};
+        return {plain_cell(amount(cost->above)),
+            plain_cell(cost->upto ? amount(*cost->upto) : std::string(in_(words::document_no_limit)))};
+    }
+
+    void add_row(std::string_view number, std::string_view name, std::vector<strategy_cell> costs,
+        const std::string& note, const funding_status& funding) {
+        auto& row = to_.rows.emplace_back(std::vector{plain_cell(number), plain_cell(name)});
+        costs.resize(is_exact_ ? 1 : 2);
+        costs.front().beneath = note;
+        row.insert(row.end(), costs.begin(), costs.end());
+        if (!is_funded_) return;
+        const cost_band& needed = funding.needed;
+        row.push_back(plain_cell(amount(funding.committed)));
+        row.push_back({needed.upto == needed.above ? amount(needed.above) : still_needed_text(in_, needed, ""),
+            funding.surplus > 0 ? in_(words::funding_surplus, amount(funding.surplus)) : ""});
+    }
+
+    const voice& in_;
+    strategy_table& to_;
+    unsigned decimals_;
+    bool is_exact_, is_funded_;
+};
+
+void note_dropped_funding(const voice& in, const strategy_plan& plan, std::vector<std::string>& to) {
+    const rational& amount = plan.totals.funding.committed_to_dropped;
+    if (amount > 0) to.push_back(in(words::funding_dropped, money_text(in, amount, plan.money)));
+}
+
+bool has_planned_project(const plan_objective& of) {
+    return std::ranges::any_of(of.projects, &plan_project::is_planned);
+}
+
+}  // namespace
+
+std::string still_needed_text(const voice& in, const cost_band& needed, const std::string& money) {
     if (needed.upto) return cost_text(in, needed, money);
     return needed.above > 0 ? in(words::funding_at_least, money_text(in, needed.above, money))
                             : std::string(in(words::funding_unknown));
 }
 
-std::string with_currency(const voice& in, word head, const std::string& money) {
-    return std::string(in(head)) + (money.empty() ? "" : " (" + money + ")");
-}
-
-std::string source_name(const voice& in, const funding_source& of) {
+std::string funder_name(const voice& in, const funding_source& of) {
     return of.name.empty() ? std::string(in(words::funding_unnamed)) : of.name;
 }
 
-strategy_cell needed_cell(const voice& in, const funding_status& of) {
-    return {needed_text(in, of.needed, ""), of.surplus > 0 ? in(words::funding_surplus, in.number(of.surplus)) : ""};
-}
-
-// One cell for an exact total, and otherwise one for each end of the range.
-std::vector<strategy_cell> budget_cost_cells(const voice& in, const std::optional<cost_band>& cost, bool is_exact) {
-    std::vector cells{plain_cell(cost ? in.number(cost->above) : std::string(in(words::funding_unknown)))};
-    if (is_exact) return cells;
-    cells.emplace_back();
-    if (cost) cells.back().text = cost->upto ? in.number(*cost->upto) : std::string(in(words::document_no_limit));
-    return cells;
-}
-
-// What is still needed and has not been asked for; "" if nothing is known to be.
 std::string unrequested_sentence(const voice& in, const strategy_plan& plan) {
-    rational least;
-    for (const plan_project* project : planned_projects(plan))
-        if (const funding_status one = funding_of(*project); one.needed.above > one.requested)
-            least += one.needed.above - one.requested;
+    const rational& least = plan.totals.funding.unrequested;
     if (least == 0) return "";
     const cost_band needed = plan.totals.funding.needed;
     const cost_band rest = needed.upto == needed.above ? cost_band{least, least} : cost_band{least, std::nullopt};
-    return in(words::funding_unrequested, needed_text(in, rest, plan.money));
+    return in(words::funding_unrequested, still_needed_text(in, rest, plan.money));
 }
 
-}  // namespace
+std::string funding_gap_text(const voice& in, const strategy_plan& plan) {
+    if (!has_funding(plan)) return {};
+    const funding_status& total = plan.totals.funding;
+    std::vector<std::string> sentences{in(words::funding_summary, money_text(in, total.committed, plan.money),
+        still_needed_text(in, total.needed, plan.money))};
+    if (total.requested > 0) sentences.push_back(unrequested_sentence(in, plan));
+    note_dropped_funding(in, plan, sentences);
+    return joined_nonempty(std::move(sentences), " ");
+}
 
 bool is_listed(const plan_project& project, const funding_source& source) {
     return source.is_committed || project.is_active();
@@ -63,41 +138,31 @@ bool has_funding(const strategy_plan& plan) {
         planned_projects(plan), [](const plan_project* one) { return !one->details.funding.empty(); });
 }
 
-// The ends of the ranges have a column each, so that a reader can add them up.
-strategy_part budget_part(const voice& in, const strategy_plan& plan) {
-    strategy_part part = table_part(in, words::document_budget, {words::number_sign, words::plan_project}, {6, 94});
+strategy_part budget_part(const voice& in, const strategy_plan& plan, budget_rows rows) {
+    const bool lists_projects = rows == budget_rows::projects;
+    strategy_part part = table_part(in, words::document_budget,
+        {words::number_sign, lists_projects ? words::plan_project : words::document_objective}, {6, 94});
     if (!plan.totals.cost) return part;
-    const bool is_exact = plan.totals.cost->upto == plan.totals.cost->above, is_funded = has_funding(plan);
-    const auto add_column = [&](word head) {
-        constexpr int width = 15;
-        part.table.heads.push_back(with_currency(in, head, plan.money));
-        part.table.widths.push_back(width);
-        part.table.widths[1] -= width;
-        ++part.table.amount_columns;
-    };
-    add_column(is_exact ? words::plan_cost : words::document_at_least);
-    if (!is_exact) add_column(words::document_at_most);
-    if (is_funded) add_column(words::funding_committed);
-    if (is_funded) add_column(words::funding_needed);
-    const auto add_row = [&](strategy_cell number, std::string_view name, std::vector<strategy_cell> costs,
-                             const std::string& note, const funding_status& funding) {
-        auto& row = part.table.rows.emplace_back(std::vector{std::move(number), plain_cell(name)});
-        costs.resize(is_exact ? 1 : 2);
-        costs.front().beneath = note;
-        row.insert(row.end(), costs.begin(), costs.end());
-        if (is_funded) row.insert(row.end(), {plain_cell(in.number(funding.committed)), needed_cell(in, funding)});
-    };
-    for (const plan_project* one : planned_projects(plan))
-        add_row(number_cell(in, *one), one->what,
-            one->is_active() ? budget_cost_cells(in, one->cost, is_exact)
-                             : std::vector{plain_cell(in(words::report_dropped))},
-            counted_cost_note(in, *one, ""), funding_of(*one));
+    budget_writer write(in, plan, *plan.totals.cost, part.table);
+    const auto objectives = std::ranges::count_if(plan.objectives, has_planned_project);
+    const bool has_subtotals = objectives > 1 && std::ssize(planned_projects(plan)) > objectives;
+    std::uint64_t number = 0;
+    for_each_priority(plan, [&](const plan_objective& objective) {
+        const std::string label = ++number <= plan.objectives.size() ? in.number(number) : "–";
+        if (!has_planned_project(objective)) return;
+        if (!lists_projects) return write.add_sum(label, in.text(objective.text), subtotals_of(objective));
+        for (const plan_project& one : objective.projects)
+            if (one.is_planned) write.add_project(one);
+        if (!has_subtotals) return;
+        write.add_sum("", in(words::budget_subtotal, label), subtotals_of(objective));
+        for (strategy_cell& cell : part.table.rows.back()) cell.is_strong = true;
+    });
     part.table.layout = table_layout::list_with_total;
-    add_row({}, in(words::document_total), budget_cost_cells(in, plan.totals.cost, is_exact),
-        approved_total_note(in, plan, ""), plan.totals.funding);
+    write.add_sum("", in(words::document_total), plan.totals, approved_total_note(in, plan, ""));
     if (plan.totals.uncosted > 0 || !plan.budgets.empty()) part.notes.push_back(total_text(in, plan));
     if (plan.totals.funding.requested > 0) part.notes.emplace_back(in(words::funding_requested_is));
     if (plan.totals.funding.surplus > 0) part.notes.emplace_back(in(words::funding_surplus_is));
+    note_dropped_funding(in, plan, part.notes);
     return part;
 }
 
@@ -106,56 +171,41 @@ strategy_part funding_sources_part(const voice& in, const strategy_plan& plan) {
         {words::report_status, words::funding_source, words::plan_project}, {14, 27, 42, 17});
     part.table.heads.push_back(with_currency(in, words::funding_amount, plan.money));
     part.table.amount_columns = 1;
+    const auto amount = [&, decimals = amount_decimals(plan)](const rational& value) {
+        return plain_cell(written(with_decimals(value, decimals), in.style()));
+    };
     const funding_status& total = plan.totals.funding;
     for (const bool is_committed : {false, true}) {
         const rational& sum = is_committed ? total.committed : total.requested;
         if (sum == 0) continue;
         const strategy_cell status = plain_cell(in(is_committed ? words::funding_committed : words::funding_requested));
-        for (const plan_project* project : planned_projects(plan))
-            for (const funding_source& one : project->details.funding)
-                if (one.is_committed == is_committed && is_listed(*project, one))
-                    part.table.rows.push_back({status, plain_cell(source_name(in, one)),
-                        plain_cell(numbered_title(in, *project)), plain_cell(in.number(one.amount))});
-        part.table.rows.push_back({status, plain_cell(in(words::document_total)), {}, plain_cell(in.number(sum))});
+        for (const partner_request& one : money_requests(in, plan, is_committed))
+            for (std::size_t at = 0; at < one.projects.size(); ++at)
+                part.table.rows.push_back({at == 0 ? status : strategy_cell{}, plain_cell(at == 0 ? one.partner : ""),
+                    plain_cell(numbered_title(in, *one.projects[at])), amount(one.amounts[at])});
+        part.table.rows.push_back({status, plain_cell(in(words::document_total)), {}, amount(sum)});
         for (strategy_cell& cell : part.table.rows.back()) cell.is_strong = true;
     }
+    note_dropped_funding(in, plan, part.notes);
     return part;
 }
 
 strategy_part funding_request_part(const voice& in, const strategy_plan& plan, bool with_titles) {
     strategy_part part{std::string(in(words::funding_request)), {}, {}, {}};
-    std::string sentences = total_text(in, plan);
-    const funding_status& total = plan.totals.funding;
-    if (has_funding(plan))
-        sentences += (sentences.empty() ? "" : " ") +
-            in(words::funding_summary, money_text(in, total.committed, plan.money),
-                needed_text(in, total.needed, plan.money));
-    if (const std::string rest = unrequested_sentence(in, plan); total.requested > 0 && !rest.empty())
-        sentences += " " + rest;
+    std::string sentences = joined_nonempty({total_text(in, plan), funding_gap_text(in, plan)}, " ");
     if (!sentences.empty()) part.paragraphs.push_back(std::move(sentences));
-    if (total.requested == 0) part.title = in(words::document_budget);
+    if (plan.totals.funding.requested == 0) part.title = in(words::document_budget);
 
-    struct request {
-        std::string source;
-        rational amount;
-        std::vector<std::string> projects;
-    };
-    std::vector<request> requests;
-    for (const plan_project* project : planned_projects(plan))
-        for (const funding_source& one : project->details.funding) {
-            if (one.is_committed || !is_listed(*project, one)) continue;
-            const std::string name = source_name(in, one),
-                              label = in.digits(project->number) +
-                (with_titles ? " " + quoted_name(in, project->what) : "");
-            const auto found = std::ranges::find(requests, name, &request::source);
-            request& asked = found != requests.end() ? *found : requests.emplace_back(request{name, 0, {}});
-            asked.amount += one.amount;
-            if (asked.projects.empty() || asked.projects.back() != label) asked.projects.push_back(label);
-        }
-    for (const auto& [source, amount, projects] : requests)
-        part.points.push_back(in(words::pair, isolated(source),
-            in(words::funding_asked_for, rational(projects.size()), money_text(in, amount, plan.money),
-                joined(projects, in(words::and_)))));
+    for (const partner_request& request : money_requests(in, plan)) {
+        std::vector<std::string> labels;
+        labels.reserve(request.projects.size());
+        for (const plan_project* one : request.projects)
+            labels.push_back(in.digits(one->number) +
+                (with_titles && request.has_few_projects() ? " " + quoted_name(in, one->what) : ""));
+        part.points.push_back(in(words::pair, isolated(request.partner),
+            in(words::funding_asked_for, rational(labels.size()), money_text(in, request.amount, plan.money),
+                joined(labels, in(words::and_)))));
+    }
     return part;
 }
 

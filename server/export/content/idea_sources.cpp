@@ -31,16 +31,4 @@ std::vector<std::string> left_ideas(const voice& in, const minutes& told, const 
     return left;
 }
 
-std::vector<std::string> ideas_behind(const voice& in, const minutes& told, const option& of) {
-    std::vector<std::string> texts;
-    for (const option_source& source : of.from) {
-        const decision* earlier = told.of(source.item, source.round);
-        if (earlier == nullptr || !earlier->plan.options.empty()) continue;
-        for (const std::string& text : source.options)
-            if (!is_covered(earlier->plan, text)) texts.push_back(label_of(in, *earlier, term_in(earlier->plan, text)));
-    }
-    if (texts.size() == 1 && repeats(of, texts.front())) texts.clear();
-    return texts;
-}
-
 }  // namespace sawt::exporting

@@ -16,7 +16,4 @@ bool repeats(const option& of, std::string_view text);
 // Texts that no option grew from, as they were written, those that most people wrote first.
 std::vector<std::string> left_ideas(const voice& in, const minutes& told, const decision& of);
 
-// The written responses that an option grew from, without hidden ones.
-std::vector<std::string> ideas_behind(const voice& in, const minutes& told, const option& of);
-
 }  // namespace sawt::exporting

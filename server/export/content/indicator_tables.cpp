@@ -50,7 +50,7 @@ strategy_table indicator_table(const voice& in, const strategy_plan& plan, const
     strategy_table table = table_part(in, words::indicators,
         {words::indicator, words::indicator_baseline, words::indicator_latest, words::indicator_target,
             words::indicator_progress, words::indicator_source},
-        {30, 14, 14, 20, 18, 22})
+        {30, 14, 19, 20, 16, 22})
                                .table;
     for (const plan_indicator& one : all)
         table.rows.push_back({with_latest_remarks(in, indicator_cell(in, one), one), baseline_cell(in, one),
@@ -108,7 +108,7 @@ strategy_part targets_part(const voice& in, const strategy_plan& plan) {
     strategy_part part = table_part(in, words::indicators,
         {words::framework_level, words::indicator, words::indicator_baseline, words::indicator_latest,
             words::indicator_target, words::indicator_progress},
-        {13, 22, 12, 15, 21, 17});
+        {13, 22, 14, 15, 19, 17});
     for (const framework_result& result : framework_results(in, plan))
         for (const plan_indicator& one : result.details->indicators) {
             if (!has_figures(one)) continue;

@@ -61,7 +61,7 @@ std::string indicator_verdict_name(const voice& in, const indicator_assessment& 
         case indicator_verdict::outdated: return std::string(in(words::target_outdated));
         case indicator_verdict::none: break;
     }
-    return of.is_due ? std::string(in(words::funding_unknown)) : "";  // nobody has compared the reading with its words
+    return of.is_due ? std::string(in(words::target_not_assessed)) : "";
 }
 
 // A negative share would read as a reduction that was achieved.

@@ -132,7 +132,8 @@ std::vector<group_cut> joined_groups(const workshop& of, const workshop_attendan
     std::vector<group_cut> cuts;
     const std::vector<std::string> ids = of.group_ids();
     std::vector<std::uint64_t> voters;
-    for (const std::string& id : ids) voters.push_back(attendance.by_group.at(id));
+    for (const std::string& id : ids)
+        voters.push_back(attendance.by_group.contains(id) ? attendance.by_group.at(id) : 0);
     const std::vector<bool> merge = of.order().together(ids, voters);
     group_cut others;
     others.id = "others";
@@ -146,7 +147,7 @@ std::vector<group_cut> joined_groups(const workshop& of, const workshop_attendan
     }
     // All groups in one would say nothing, and would call large groups small.
     if (!others.merged.empty() && !cuts.empty()) cuts.push_back(std::move(others));
-    if (!cuts.empty() && attendance.by_group.at("") > 0)
+    if (!cuts.empty() && attendance.by_group.contains("") && attendance.by_group.at("") > 0)
         cuts.push_back({"none", {}, 0, attendance.by_group.at(""), {}});
     return cuts;
 }
@@ -260,7 +261,10 @@ minutes minutes_of(const chronicle& of, utc_seconds now, disclosure::audience re
     told.strategy = strategy_record_of(state, std::max(now, of.until()), reader, source);
     if (told.strategy.attendance.basis == attendance_basis::cards)
         told.strategy.checked_in_without_card = of.checked_in_without_card();
-    if (!state.plan().groups.empty()) told.joined = joined_groups(state, told.strategy.attendance);
+    if (!state.plan().groups.empty()) {
+        told.joined = joined_groups(state, told.strategy.attendance);
+        told.plan_groups = joined_groups(state, told.strategy.plan_attendance());
+    }
     told.steps = of.steps();
     told.history = history_without_hidden_text(of);
     told.hidden_texts = count_hidden_texts(state);

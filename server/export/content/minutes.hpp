@@ -116,6 +116,9 @@ struct strategy_record {
     std::string language{};                     // the workshop's first
     bool omits_progress = false;                // the plan was asked for without it
     std::uint64_t checked_in_without_card = 0;  // in addition to `attendance`; 0 with a head count
+
+    // Who made the plan. Unlike `attendance`, it leaves out those who joined after its approval.
+    const workshop_attendance& plan_attendance() const { return plan.version ? plan.attendance : attendance; }
 };
 
 // Which plan the documents show.
@@ -143,12 +146,13 @@ struct minutes {
     utc_seconds began = 0, ended = 0;
     utc_seconds until = 0;  // the last entry
     entry_number entries = 0;
-    bool ends_early = false;          // a secret vote was open, so what follows its opening is not in here
-    std::string root;                 // of the log's tree, in hexadecimal
-    bool has_weights = false;         // in some vote
-    std::vector<group_cut> joined;    // empty where the workshop has no groups
-    std::vector<item> items;          // as they stand now, in agenda order
-    std::vector<decision> decisions;  // in agenda order, rounds in theirs
+    bool ends_early = false;             // a secret vote was open, so what follows its opening is not in here
+    std::string root;                    // of the log's tree, in hexadecimal
+    bool has_weights = false;            // in some vote
+    std::vector<group_cut> joined;       // empty where the workshop has no groups
+    std::vector<group_cut> plan_groups;  // the same for `strategy.plan_attendance()`
+    std::vector<item> items;             // as they stand now, in agenda order
+    std::vector<decision> decisions;     // in agenda order, rounds in theirs
     std::vector<step> steps;
     std::vector<result_event> history;
     strategy_record strategy;

@@ -28,6 +28,14 @@ std::string support_text(const voice& in, const plan_objective& of) {
     return share.empty() || people.empty() ? share + people : in(words::plan_support_both, share, people);
 }
 
+std::string vote_sentence(const voice& in, const plan_objective& of) {
+    const std::string share = share_text(in, of), people = people_text(in, of);
+    if (people.empty()) return share.empty() ? "" : in(words::objective_share, share);
+    if (share.empty()) return in(words::objective_vote, people);
+    return in(words::objective_vote,
+        of.is_weighted ? in(words::plan_support_both, people, share) : people + " (" + share + ")");
+}
+
 std::string tie_label(const voice& in, const plan_objective& of) {
     if (!of.runoff) return of.tied_with.empty() ? "" : std::string(in(words::plan_by_tie_break));
     std::vector<std::string> against;

@@ -19,6 +19,9 @@ std::string people_text(const voice& in, const plan_objective& of);
 // Both of these.
 std::string support_text(const voice& in, const plan_objective& of);
 
+// The same as a sentence.
+std::string vote_sentence(const voice& in, const plan_objective& of);
+
 // How its tie was settled, as a short label and as a sentence; "" if there was none.
 std::string tie_label(const voice& in, const plan_objective& of);
 std::string tie_sentence(const voice& in, const plan_objective& of);

@@ -6,7 +6,7 @@
 
 namespace sawt::exporting {
 
-strategy_part profile_part(const voice& in, const decision& of) {
+strategy_part profile_part(const voice& in, const decision& of, std::uint64_t attendance) {
     strategy_part part = table_part(in, words::people_joined, {words::option, words::people_joined}, {75, 25});
     part.title = isolated(in.text(of.plan.title));
     part.level = 2;
@@ -17,7 +17,11 @@ strategy_part profile_part(const voice& in, const decision& of) {
         total += count;
         part.table.rows.push_back({plain_cell(in.text(one.text)), plain_cell(in.number(count))});
     }
-    part.table.rows.push_back({plain_cell(in(words::document_total)), plain_cell(in.number(total))});
+    if (total < attendance)
+        part.table.rows.push_back({plain_cell(in(words::report_survey_answered)),
+            plain_cell(in(words::n_of_m, in.number(total), in.number(attendance)))});
+    else
+        part.table.rows.push_back({plain_cell(in(words::document_total)), plain_cell(in.number(total))});
     return part;
 }
 

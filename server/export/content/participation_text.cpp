@@ -25,6 +25,12 @@ std::string checked_in_text(const voice& in, const strategy_record& of) {
     return in(words::pair, in(words::attendance_checked_in), in.number(of.checked_in_without_card));
 }
 
+std::string attendance_line(const voice& in, const strategy_record& of, const workshop_attendance& attendance) {
+    const std::string others = checked_in_text(in, of);
+    return in(words::pair, in(words::people_joined), attendance_figure(in, attendance)) +
+        (others.empty() ? "" : " · " + others);
+}
+
 std::string groups_basis_text(const voice& in, const workshop_attendance& attendance) {
     if (attendance.people == attendance.recorded) return {};
     const std::string basis(in(words::attendance_groups));

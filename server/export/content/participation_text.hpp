@@ -18,6 +18,9 @@ std::string attendance_sentences(const voice& in, const workshop_attendance& att
 // "Also present, without using a card: 2"; "" if there was nobody.
 std::string checked_in_text(const voice& in, const strategy_record& of);
 
+// Both figures, for a cover.
+std::string attendance_line(const voice& in, const strategy_record& of, const workshop_attendance& attendance);
+
 // Why the groups do not add up to the head count; "" if they do.
 std::string groups_basis_text(const voice& in, const workshop_attendance& attendance);
 

@@ -14,6 +14,10 @@ namespace sawt::exporting {
 std::string approved_note(const voice& in, const std::string& approved, const std::string& now);
 std::string approved_total_note(const voice& in, const strategy_plan& plan, const std::string& money);
 
+// "Version 1: 90,000 EUR", once a later version is the approved one.
+std::string first_total_note(const voice& in, const strategy_plan& plan);
+std::string first_targets_note(const voice& in, const strategy_plan& plan);
+
 // The approved value, and the room's if that is yet another.
 std::string cost_note(const voice& in, const plan_project& of, const std::string& money);
 std::string deadline_note(const voice& in, const plan_project& of);
@@ -21,11 +25,16 @@ std::string deadline_note(const voice& in, const plan_project& of);
 // For a column that adds up, in which a dropped project has only its approved cost.
 std::string counted_cost_note(const voice& in, const plan_project& of, const std::string& money);
 
-// That the organisers added it or took it up, which of its answers they changed, and that the room dropped it.
+bool is_from_review(const plan_project& of);
+
+// That a review or the organisers put it in the plan, which answers they changed, and that the room dropped it.
 std::string origin_note(const voice& in, const plan_project& of);
 
 // The sentence that lists the planned projects which the organisers added or changed.
 std::string organisers_changes_text(const voice& in, const strategy_plan& plan);
+
+// The sentence that lists the planned projects which a review selected.
+std::string review_projects_text(const voice& in, const strategy_plan& plan);
 
 // Whether the active projects are exactly those that the room selected or proposed.
 bool has_rooms_projects(const strategy_plan& plan);
@@ -34,5 +43,14 @@ bool has_rooms_projects(const strategy_plan& plan);
 
 strategy_part revisions_part(const voice& in, const strategy_plan& plan);
 strategy_part corrections_part(const voice& in, const strategy_plan& plan);
+
+// That the organisers declined the latest review's decision to drop it.
+std::string kept_against_review_note(const voice& in, const strategy_plan& plan, const plan_project& of);
+
+// The sentence that lists the projects on which the organisers declined the latest decision of a review.
+std::string declined_decisions_text(const voice& in, const strategy_plan& plan);
+
+// What reviews decided, and what each version promised and changed. No part is empty.
+std::vector<strategy_part> plan_history_parts(const voice& in, const strategy_plan& plan);
 
 }  // namespace sawt::exporting

@@ -26,23 +26,34 @@ std::string withdrawal_text(const voice& in, const plan_issue& of) {
     return of.withdrawn->reason.empty() ? when : in(words::pair, when, isolated(in.translation(of.withdrawn->reason)));
 }
 
-std::string approval_line(const voice& in, const approved_version& of) {
-    const std::string day = due_text(in, of.date);
-    return in(words::edition_version, issue_number(in, of)) + " · " +
-        (of.body.empty() ? day : in(words::edition_approved, isolated(in.translation(of.body)), day));
-}
-
 plan_edition report_edition(const voice& in, const strategy_plan& plan, const std::optional<issued_report>& issued) {
     const std::string name(in(words::progress_report)),
         basis = plan.version ? in(words::pair, in(words::edition_against), approval_line(in, *plan.version))
                              : std::string(in(words::edition_unapproved));
     if (!issued) return {name, {basis}, std::string(in(words::edition_draft))};
     const std::string when = in(words::edition_issued, issue_day(in, *issued, issued->recorded_at));
-    return {name + " " + issue_number(in, *issued), {when + " · " + log_position_text(in, *issued), basis},
+    return {name + " " + issue_number(in, *issued),
+        {when + " · " + log_position_text(in, *issued), basis, std::string(in(words::edition_translations))},
         withdrawal_text(in, *issued)};
 }
 
 }  // namespace
+
+std::string version_label(const voice& in, const approved_version& of) {
+    return in(words::edition_version, issue_number(in, of));
+}
+
+std::string approval_line(const voice& in, const approved_version& of) {
+    const std::string day = due_text(in, of.date);
+    return version_label(in, of) + " · " +
+        (of.body.empty() ? day : in(words::edition_approved, isolated(in.translation(of.body)), day));
+}
+
+plan_edition review_edition(const voice& in, const reviewed_plan& of) {
+    return {"",
+        {in(words::review_of_plan, in.number(std::uint64_t{of.version}), isolated(of.code)) + " · " +
+            in(words::pair, in(words::check_code), isolated(of.check))}};
+}
 
 plan_edition edition_of(const voice& in, const strategy_record& told) {
     const strategy_plan& plan = told.plan;
@@ -53,8 +64,9 @@ plan_edition edition_of(const voice& in, const strategy_record& told) {
     }
     const approved_version& version = *plan.version;
     if (plan.is_version)
-        return {in(words::edition_version, issue_number(in, version)),
-            {approval_line(in, version), log_position_text(in, version)}, withdrawal_text(in, version)};
+        return {version_label(in, version),
+            {approval_line(in, version), log_position_text(in, version), std::string(in(words::edition_translations))},
+            withdrawal_text(in, version)};
     // Texts and funding change without a revision, so the current plan never claims to be the version itself.
     const std::string label =
         in(plan.revisions.empty() ? words::edition_based : words::edition_changed, issue_number(in, version));

@@ -18,4 +18,11 @@ struct plan_edition {
 
 plan_edition edition_of(const voice& in, const strategy_record& told);
 
+// For the minutes of a review.
+plan_edition review_edition(const voice& in, const reviewed_plan& of);
+
+// "Version 2", and the same with who approved it and when.
+std::string version_label(const voice& in, const approved_version& of);
+std::string approval_line(const voice& in, const approved_version& of);
+
 }  // namespace sawt::exporting

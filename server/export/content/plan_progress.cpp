@@ -33,6 +33,13 @@ strategy_cell project_cell(const plan_project& project) {
     return {project.what.empty() ? number : project.what, ""};
 }
 
+strategy_cell latest_news_cell(const voice& in, const plan_project& project) {
+    const auto latest = std::find_if(project.timeline.rbegin(), project.timeline.rend(),
+        [](const project_update& one) { return !one.news.empty(); });
+    if (latest == project.timeline.rend()) return {};
+    return {news_text(in, *latest), due_text(in, update_day(in, *latest))};
+}
+
 bool is_in_period(const voice& in, const plan_period& period, const project_update& update) {
     return update_day(in, update) >= period.from || (period.previous && update.entry > period.previous->entry);
 }
@@ -41,7 +48,8 @@ std::string project_concerns(const voice& in, const strategy_plan& plan, const p
     std::vector<std::string> texts;
     if (is_late(plan, of))
         texts = {std::string(in(words::report_overdue)), in(words::pair, in(words::plan_by), due_text(in, of.by)),
-            of.approved ? approved_note(in, due_text(in, of.approved->by), due_text(in, of.by)) : ""};
+            of.approved ? approved_note(in, due_text(in, of.approved->by), due_text(in, of.by)) : "",
+            of.selected_by ? in(words::review_selected, due_text(in, of.selected_by->date)) : ""};
     if (plan.period && of.is_overspent())
         texts.push_back(in(words::spending_over, money_text(in, rational(*of.spent), plan.money),
             cost_text(in, *of.cost, plan.money)));
@@ -50,20 +58,6 @@ std::string project_concerns(const voice& in, const strategy_plan& plan, const p
 
 bool has_language(const local_text& text, std::string_view language) {
     return std::ranges::any_of(text.by_language, [&](const auto& one) { return one.first == language; });
-}
-
-// The log does not say in which language people wrote, but the script can show that it is another.
-bool is_in_other_script(const voice& in, std::string_view text) {
-    bool has_latin = false, has_other = false, has_own = false;
-    for (std::size_t at = 0; at < text.size(); at += character_at(text, at).size()) {
-        const auto direction = letter_direction(character_at(text, at));
-        if (!direction) continue;
-        const char32_t letter = first_character(text.substr(at)).value;
-        const bool is_latin = letter < 0x370 || (letter >= 0x1E00 && letter <= 0x1EFF);
-        (is_latin ? has_latin : has_other) = true;
-        has_own = has_own || (!is_latin && *direction == in.is_right_to_left());
-    }
-    return locale_of(in.language()).script == "Latn" ? has_other : !has_own && (has_latin || has_other);
 }
 
 // Returns whether the project has any translation into the language.
@@ -107,9 +101,7 @@ std::string news_text(const voice& in, const project_update& update) {
 }
 
 std::string latest_news_text(const voice& in, const plan_project& project) {
-    const auto latest = std::find_if(project.timeline.rbegin(), project.timeline.rend(),
-        [](const project_update& one) { return !one.news.empty(); });
-    return latest == project.timeline.rend() ? "" : news_text(in, *latest);
+    return latest_news_cell(in, project).text;
 }
 
 bool is_late(const strategy_plan& plan, const plan_project& project) {
@@ -150,9 +142,7 @@ strategy_part progress_part(const voice& in, const strategy_plan& plan) {
         {words::number_sign, words::plan_project, words::report_status, words::plan_by, words::report_latest_news})
         part.table.heads.emplace_back(in(head));
     part.table.widths = {5, 27, 13, 19, 36};
-    std::map<project_status, std::uint64_t> counts;
     for (const plan_project* one : followed_projects(plan)) {
-        ++counts[one->status()];
         strategy_cell deadline{due_text(in, one->by), ""};
         if (is_late(plan, *one)) {
             deadline = {.text = std::string(in(words::report_overdue)),
@@ -161,15 +151,17 @@ strategy_part progress_part(const voice& in, const strategy_plan& plan) {
                 .status = "overdue"};
         }
         part.table.rows.push_back({number_cell(in, *one), with_note(project_cell(*one), origin_note(in, *one)),
-            status_cell(in, one->status()), with_note(deadline, deadline_note(in, *one)),
-            {latest_news_text(in, *one), ""}});
+            with_note(
+                status_cell(in, one->status()), one->is_planned ? "" : std::string(in(words::document_not_selected))),
+            with_note(deadline, deadline_note(in, *one)), latest_news_cell(in, *one)});
     }
     const auto add_total = [&](std::string_view status, std::string_view name, std::uint64_t count) {
         part.totals.push_back({status, in(words::pair, name, in.number(count)), count});
     };
-    for (const project_status status :
-        {project_status::done, project_status::in_progress, project_status::not_started, project_status::dropped})
-        add_total(to_text(status), project_status_name(in, status), counts[status]);
+    for (const auto& [status, count] :
+        {std::pair{project_status::done, plan.totals.done}, {project_status::in_progress, plan.totals.in_progress},
+            {project_status::not_started, plan.totals.not_started}, {project_status::dropped, plan.dropped_projects}})
+        add_total(to_text(status), project_status_name(in, status), count);
     add_total("overdue", in(words::report_overdue), plan.totals.overdue);
     return part;
 }
@@ -193,6 +185,19 @@ strategy_part timeline_part(const voice& in, const strategy_plan& plan) {
             part.table.rows.push_back({{due_text(in, update_day(in, *update)), ""}, project_cell(*project),
                 status_cell(in, update->status), {news_text(in, *update), ""}});
     return part;
+}
+
+bool is_in_other_script(const voice& in, std::string_view text) {
+    bool has_latin = false, has_other = false, has_own = false;
+    for (std::size_t at = 0; at < text.size(); at += character_at(text, at).size()) {
+        const auto direction = letter_direction(character_at(text, at));
+        if (!direction) continue;
+        const char32_t letter = first_character(text.substr(at)).value;
+        const bool is_latin = letter < 0x370 || (letter >= 0x1E00 && letter <= 0x1EFF);
+        (is_latin ? has_latin : has_other) = true;
+        has_own = has_own || (!is_latin && *direction == in.is_right_to_left());
+    }
+    return locale_of(in.language()).script == "Latn" ? has_other : !has_own && (has_latin || has_other);
 }
 
 void mark_untranslated(const voice& in, const strategy_plan& plan, std::vector<strategy_part>& parts) {

@@ -26,6 +26,9 @@ std::string update_day(const voice& in, const project_update& update);
 // "1 of 3", above what that counts. Empty if no target is due.
 strategy_cell targets_met_cell(const voice& in, const strategy_plan& plan);
 
+// The key figures of a progress report. They include spending, which is never public.
+strategy_part progress_figures(const voice& in, const strategy_plan& plan);
+
 // The totals, and each project with its status.
 strategy_part progress_part(const voice& in, const strategy_plan& plan);
 
@@ -46,5 +49,8 @@ strategy_part timeline_part(const voice& in, const strategy_plan& plan);
 // Marks the cells that hold a project's answer or news in another script, without a translation. `plan` is not yet
 // translated. Marks nothing until the plan is tracked or has a translation into the voice's language.
 void mark_untranslated(const voice& in, const strategy_plan& plan, std::vector<strategy_part>& parts);
+
+// The log does not say in which language people wrote, but the script can show that it is another.
+bool is_in_other_script(const voice& in, std::string_view text);
 
 }  // namespace sawt::exporting

@@ -6,6 +6,7 @@
 #include "server/export/content/strategy_parts.hpp"
 #include "server/export/html.hpp"
 #include "server/export/words.hpp"
+#include "server/export/content/indicator_trends.hpp"
 
 #include <algorithm>
 
@@ -13,31 +14,8 @@ namespace sawt::exporting {
 
 namespace {
 
-strategy_part progress_figures(const voice& in, const strategy_plan& plan) {
-    const plan_totals& totals = plan.totals;
-    strategy_table table{{}, {}, {{}}, table_layout::key_figures};
-    const auto add = [&](std::string figure, std::string_view label) {
-        table.heads.push_back(std::move(figure));
-        table.rows.front().push_back(plain_cell(label));
-    };
-    if (const strategy_cell met = targets_met_cell(in, plan); !met.text.empty()) add(met.text, met.beneath);
-    if (totals.projects > 0)
-        add(in(words::n_of_m, in.number(totals.done), in.number(totals.projects)), in(words::progress_done));
-    const std::string cost = known_cost_text(in, totals.cost, plan.money),
-                      approved = approved_total_note(in, plan, plan.money);
-    if (totals.spent)
-        add(money_text(in, *totals.spent, plan.money),
-            joined_nonempty({std::string(in(words::spending_so_far)),
-                                cost.empty() ? "" : in(words::pair, in(words::plan_cost), cost), approved},
-                "\n"));
-    else if (totals.cost)
-        add(cost, joined_nonempty({std::string(in(words::plan_cost)), approved}, "\n"));
-    if (table.heads.empty()) return {};
-    constexpr int count_width = 28;
-    table.widths.assign(table.heads.size() - 1, count_width);
-    table.widths.push_back(100 - count_width * static_cast<int>(table.widths.size()));
-    return {"", {}, std::move(table), {}};
-}
+// More charts than these would push the changes far from the first page, so they follow them.
+constexpr std::size_t leading_trends_max = 6;
 
 // Only the costs of active projects are in the column, so that it adds up.
 strategy_cell counted_cost_cell(const voice& in, const plan_project& of, const std::string& money) {
@@ -70,6 +48,37 @@ strategy_part spending_part(const voice& in, const strategy_plan& plan) {
 
 }  // namespace
 
+strategy_part progress_figures(const voice& in, const strategy_plan& plan) {
+    const plan_totals& totals = plan.totals;
+    strategy_table table{{}, {}, {{}}, table_layout::key_figures};
+    const auto add = [&](std::string figure, std::string_view label) {
+        table.heads.push_back(std::move(figure));
+        table.rows.front().push_back(plain_cell(label));
+    };
+    const std::string first = first_targets_note(in, plan);
+    if (const strategy_cell met = targets_met_cell(in, plan); !met.text.empty())
+        add(met.text, joined_nonempty({met.beneath, first}, "\n"));
+    else if (!first.empty())
+        add("–", std::string(in(words::progress_approved_met)) + "\n" + first);
+    if (totals.projects > 0)
+        add(in(words::n_of_m, in.number(totals.done), in.number(totals.projects)), in(words::progress_done));
+    const std::string cost = known_cost_text(in, totals.cost, plan.money),
+                      approved = joined_nonempty(
+                          {approved_total_note(in, plan, plan.money), first_total_note(in, plan)}, "\n");
+    if (totals.spent)
+        add(money_text(in, *totals.spent, plan.money),
+            joined_nonempty({std::string(in(words::spending_so_far)),
+                                cost.empty() ? "" : in(words::pair, in(words::plan_cost), cost), approved},
+                "\n"));
+    else if (totals.cost)
+        add(cost, joined_nonempty({std::string(in(words::plan_cost)), approved}, "\n"));
+    if (table.heads.empty()) return {};
+    constexpr int count_width = 31;
+    table.widths.assign(table.heads.size() - 1, count_width);
+    table.widths.push_back(100 - count_width * static_cast<int>(table.widths.size()));
+    return {"", {}, std::move(table), {}};
+}
+
 strategy progress_report(const voice& in, const minutes& told) {
     strategy all = strategy_heading_of(in, told.strategy);
     strategy_plan plan = plan_in_language(in, told.strategy);
@@ -80,16 +89,25 @@ strategy progress_report(const voice& in, const minutes& told) {
                                                                : period_text(in, period.from, period.to);
     all.logos = logos_of(in, told.plan.look, told.images);
     all.has_cover_page = false;
+    all.leads_with_period = true;
 
     strategy_part projects = progress_part(in, plan), updates = timeline_part(in, plan);
     projects.title = in(words::objective_projects);
     projects.paragraphs.clear();
     updates.title = in(words::document_updates);
     all.parts = {progress_figures(in, plan)};
+    append_parts(all.parts, prose_parts("", 1, funding_gap_text(in, plan)));
     append_parts(all.parts, prose_parts("", 1, period.narrative));
+    append_filled(all.parts, {attention_part(in, plan)});
+    std::vector<strategy_part> changes;
+    append_filled(changes, {revisions_part(in, plan), corrections_part(in, plan)});
+    append_parts(changes, plan_history_parts(in, plan));
+    const strategy_part charts = trends_part(in, plan);
+    changes.insert(charts.trends.size() > leading_trends_max ? changes.end() : changes.begin(), charts);
+    append_filled(all.parts, std::move(changes));
     append_filled(all.parts,
-        {attention_part(in, plan), revisions_part(in, plan), corrections_part(in, plan), targets_part(in, plan),
-            projects, spending_part(in, plan), funding_sources_part(in, plan), readings_part(in, plan), updates});
+        {targets_part(in, plan), projects, spending_part(in, plan), funding_sources_part(in, plan),
+            readings_part(in, plan), updates});
     if (told.ends_early) all.warning = in(words::ends_early, in.number(told.entries));
     if (in.language() != told.strategy.language) mark_untranslated(in, told.strategy.plan, all.parts);
     return all;

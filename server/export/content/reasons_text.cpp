@@ -39,7 +39,7 @@ strategy_part reasons_part(const voice& in, const option_reasons& about, std::si
     const std::size_t all = about.in_favour.size() + about.against.size(),
                       shown = std::min(most, about.in_favour.size()) + std::min(most, about.against.size());
     part.paragraphs = {std::string(in(words::reasons_quoted))};
-    if (shown < all) part.paragraphs.front() += " " + in(words::reasons_shown, in.number(shown), in.number(all));
+    if (shown < all) part.paragraphs.push_back(in(words::reasons_shown, in.number(shown), in.number(all)));
     return part;
 }
 
@@ -48,6 +48,24 @@ std::vector<strategy_part> reasons_parts(const voice& in, const decision& of, st
     for (const option_reasons& about : of.reasons)
         if (!about.empty()) parts.push_back(reasons_part(in, about, most));
     return parts;
+}
+
+strategy_part reasons_overview(const voice& in, const decision& of, std::size_t most) {
+    strategy_part part{std::string(in(words::reasons_heading)), {std::string(in(words::reasons_quoted))}, {}, {}};
+    part.table = {{std::string(in(words::option)), side_name(in, true), side_name(in, false)}, {22, 39, 39}, {}};
+    const auto cell_of = [&](const std::vector<quoted_reason>& side) {
+        strategy_cell cell{
+            side.empty() ? "–" : "", side.size() > most ? in(words::and_more, in.number(side.size() - most)) : ""};
+        for (const auto& [text, count] : std::span(side).first(std::min(most, side.size())))
+            cell.text += (cell.text.empty() ? "• " : "\n• ") + isolated(in.translation(text)) +
+                (count > 1 ? " (" + in.number(count) + ")" : "");
+        return cell;
+    };
+    for (const option_reasons& about : of.reasons)
+        if (!about.empty())
+            part.table.rows.push_back(
+                {strategy_cell{reasons_option_name(in, about), ""}, cell_of(about.in_favour), cell_of(about.against)});
+    return part;
 }
 
 category_board reasons_board(const voice& in, const decision& of) {

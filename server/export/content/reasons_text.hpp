@@ -17,6 +17,9 @@ strategy_part reasons_part(const voice& in, const option_reasons& about, std::si
 // The same for each option of a request that has reasons.
 std::vector<strategy_part> reasons_parts(const voice& in, const decision& of, std::size_t most);
 
+// The same as one table, with a row for each option.
+strategy_part reasons_overview(const voice& in, const decision& of, std::size_t most);
+
 // All reasons of a request, with two fields for each option that has any.
 category_board reasons_board(const voice& in, const decision& of);
 

@@ -139,6 +139,41 @@ std::vector<std::string> column_texts(const voice& in, const decision& of, std::
     return texts;
 }
 
+decimal with_decimals(const rational& value, unsigned decimals) {
+    decimal number = to_decimal(value, decimals);
+    if (number.part.size() < decimals) number.part.resize(decimals, '0');
+    return number;
+}
+
+unsigned group_figure_decimals(const decision& of) {
+    std::size_t most = 0;
+    for (const group_cut& group : of.groups) {
+        std::vector<std::optional<rational>> shares;
+        for (const group_figure& figure : group.figures) {
+            shares.push_back(share_in(figure.value));
+            if (const auto* number = std::get_if<rational>(&figure.value))
+                most = std::max(most, to_decimal(*number, of.sheet.decimals).part.size());
+        }
+        for (const decimal& one : to_percents(shares, 1, required_majority(of.plan)))
+            most = std::max(most, one.part.size());
+    }
+    return static_cast<unsigned>(most);
+}
+
+std::vector<std::string> group_figure_texts(
+    const voice& in, const decision& of, const group_cut& group, unsigned decimals) {
+    std::vector<std::string> texts;
+    for (const group_figure& figure : group.figures) {
+        if (const auto share = share_in(figure.value))
+            texts.push_back(in.percent(with_decimals(*share * 100, decimals)));
+        else if (const auto* number = std::get_if<rational>(&figure.value))
+            texts.push_back(written(with_decimals(*number, decimals), in.style()));
+        else
+            texts.push_back(cell_text(in, of, figure.value));
+    }
+    return texts;
+}
+
 std::string raters_text(const voice& in, const decision& of, std::string_view option) {
     const auto raters = number_in(at(of.result, {"stats", option, "n"}));
     if (!raters || *raters == 0 || raters == number_in(at(of.result, {"turnout", "counted"}))) return {};

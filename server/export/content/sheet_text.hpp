@@ -40,6 +40,14 @@ std::string outcome_text(const voice& in, const decision& of);
 std::vector<std::string> column_texts(const voice& in, const decision& of, std::span<const sheet_cell> column);
 std::string cell_text(const voice& in, const decision& of, const sheet_cell& cell);
 
+// A group's figure for each option, with the same number of decimals in all groups.
+std::vector<std::string> group_figure_texts(
+    const voice& in, const decision& of, const group_cut& group, unsigned decimals);
+unsigned group_figure_decimals(const decision& of);
+
+// Rounded, or padded with zeros.
+decimal with_decimals(const rational& value, unsigned decimals);
+
 // "Raters: 3", if some of those who voted left the option unrated; otherwise "".
 std::string raters_text(const voice& in, const decision& of, std::string_view option);
 

@@ -11,8 +11,7 @@
 #include "server/export/content/sheet_text.hpp"
 #include "server/export/text_length.hpp"
 #include "server/export/content/reasons_text.hpp"
-#include "server/export/content/strategy_content.hpp"
-#include "server/export/content/plan_changes.hpp"
+#include "server/export/content/participation_text.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -95,6 +94,7 @@ std::string slide_facts(const voice& in, const decision& of) {
 void add_vote_slides(const voice& in, const decision& vote, std::vector<std::string> related, bool is_strategy,
     std::vector<outline_slide>& to) {
     if (std::vector<strategy_part> reasons = reasons_parts(in, vote, quoted_reasons_max); !reasons.empty()) {
+        if (is_strategy) reasons = {reasons_overview(in, vote, quoted_reasons_max)};
         std::ranges::move(reasons, std::back_inserter(to));
         return;
     }
@@ -180,26 +180,29 @@ void add_plan_tables(const voice& in, const strategy_plan& plan, std::vector<out
     projects.table.widths = {6, 32, 20, 16, 26};
     to.emplace_back(adopted_priorities(in, plan));
     to.emplace_back(std::move(projects));
-    to.emplace_back(revisions_part(in, plan));
-    if (strategy_part request = funding_request_part(in, plan); !request.points.empty()) {
-        request.points.insert(request.points.begin(), request.paragraphs.begin(), request.paragraphs.end());
-        to.emplace_back(presenter_slide{request.title, joined(request.points, "\n"), std::nullopt});
-    }
-    std::ranges::move(added_tables(in, plan), std::back_inserter(to));
-    add_text_slides(in(words::governance), plan.added.governance, to);
+}
+
+// The template's welcome and an unused invitation to ask questions served the room, and are no results.
+bool is_housekeeping(const minutes& told, const item& slide) {
+    return !slide.image && (takes_questions(slide) ? told.questions.empty() : slide.id.ends_with("welcome"));
 }
 
 }  // namespace
 
+strategy slide_cover(const voice& in, const minutes& told) {
+    strategy cover = strategy_heading_of(in, told.strategy);
+    cover.logos = logos_of(in, told.plan.look, told.images);
+    if (told.ends_early) cover.warning = in(words::ends_early, in.number(told.entries));
+    return cover;
+}
+
 slide_outline slide_outline_of(const voice& in, const minutes& told) {
-    slide_outline outline{strategy_heading_of(in, told.strategy)};
-    outline.cover.logos = logos_of(in, told.plan.look, told.images);
-    if (told.ends_early) outline.cover.warning = in(words::ends_early, in.number(told.entries));
+    slide_outline outline{slide_cover(in, told)};
+    outline.cover.people = attendance_line(in, told.strategy, told.strategy.attendance);
     const strategy_plan plan = plan_in_language(in, told.strategy);
     const bool is_strategy = default_document(told) != document_kind::minutes;
     std::vector<outline_slide>& slides = outline.slides;
     if (is_strategy) slides.emplace_back(summary_slide{summary_points(in, plan)});
-    add_text_slides(in(words::background), plan.added.background, slides);
 
     // A strategy has its votes after the plan, as the Word file has them in an annex.
     const bool has_annex = is_strategy && !plan.objectives.empty();
@@ -211,7 +214,8 @@ slide_outline slide_outline_of(const voice& in, const minutes& told) {
     });
     const auto last_vote = std::ranges::find(told.items.rbegin(), told.items.rend(), item_kind::vote, &item::kind);
     for (const item& one : told.items) {
-        if (one.kind == item_kind::slide) add_agenda_slide(in, told, one, annex.empty() ? slides : annex);
+        if (one.kind == item_kind::slide && !(has_annex && is_housekeeping(told, one)))
+            add_agenda_slide(in, told, one, annex.empty() ? slides : annex);
         if (first_swot != told.items.end() && &one == &*first_swot) slides.emplace_back(swot_analysis_of(in, told));
         add_round_slides(in, told, history, one, has_annex ? annex : slides);
         if (last_vote == told.items.rend() || &one != &*last_vote) continue;

@@ -39,15 +39,28 @@ struct vote_slide {
     std::vector<cloud_word> cloud;     // or single words, the most frequent first
 };
 
+// A slide of the strategy. From the top, it has the part's callout and paragraphs, the figures, and its table and
+// notes.
+struct strategy_slide {
+    strategy_part part;
+    std::vector<strategy_cell> figures{};  // side by side in large type, each under what it measures
+};
+
 // A `strategy_part` is a table.
-using outline_slide = std::variant<summary_slide, presenter_slide, swot_analysis, vote_slide, strategy_part>;
+using outline_slide =
+    std::variant<summary_slide, presenter_slide, swot_analysis, vote_slide, strategy_part, strategy_slide>;
 
 struct slide_outline {
     strategy cover;
     std::vector<outline_slide> slides{};
 };
 
-// The agenda in its order. A strategy with objectives has its summary, background, analysis and plan first, and then
+strategy slide_cover(const voice& in, const minutes& told);
+
+// For a funder: the vision, how it was decided, each objective, the timeline, the budget and the request.
+slide_outline strategy_outline_of(const voice& in, const minutes& told);
+
+// The agenda in its order. A strategy with objectives has its summary, analysis and plan first, and then
 // the votes. It points into `told`.
 slide_outline slide_outline_of(const voice& in, const minutes& told);
 

@@ -10,6 +10,8 @@
 #include "server/export/content/sheet_text.hpp"
 #include "server/export/content/strategy_content.hpp"
 #include "server/export/content/plan_changes.hpp"
+#include "server/export/content/partner_requests.hpp"
+#include "server/export/content/indicator_trends.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -99,6 +101,7 @@ strategy_table project_table(const voice& in, const strategy_plan& plan, const p
         else if (plan.has_chosen && !each.is_planned)
             beneath.emplace_back(in(words::document_not_selected));
         beneath.push_back(origin_note(in, each));
+        beneath.push_back(kept_against_review_note(in, plan, each));
         if (each.status() == project_status::dropped) beneath.emplace_back(in(words::report_dropped));
         if (!each.helpers.empty()) beneath.push_back(helpers_text(in, each, with_names));
         table.rows.push_back({number_cell(in, each),
@@ -107,7 +110,7 @@ strategy_table project_table(const voice& in, const strategy_plan& plan, const p
             cell_or(in, each.lead, words::plan_nobody), cell_or(in, each.with, words::plan_nobody),
             cell_or(in, each.step, words::plan_to_fill), project_deadline_cell(in, each),
             project_cost_cell(in, each, plan.money), cell_or(in, each.sign, words::plan_to_fill),
-            {each.votes > 0 ? in.number(each.votes) : "", ""}});
+            {each.votes > 0 && !is_from_review(each) ? in.number(each.votes) : "", ""}});
     }
     return table;
 }
@@ -164,7 +167,8 @@ void append_parts(std::vector<strategy_part>& to, std::vector<strategy_part> mor
 }
 
 void append_filled(std::vector<strategy_part>& to, std::vector<strategy_part> more) {
-    std::erase_if(more, [](const strategy_part& one) { return one.table.rows.empty() && one.points.empty(); });
+    std::erase_if(more,
+        [](const strategy_part& one) { return one.table.rows.empty() && one.points.empty() && one.trends.empty(); });
     append_parts(to, std::move(more));
 }
 
@@ -227,7 +231,7 @@ std::vector<const plan_project*> counted_projects(const strategy_plan& plan) {
 }
 
 std::string funding_text(const voice& in, const plan_project& of) {
-    if (!of.funding) return {};
+    if (!of.funding || (!of.is_chosen && is_from_review(of))) return {};
     const auto& [amount, money] = *of.funding;
     return of.is_chosen ? in(words::plan_funded, cost_text(in, {amount, amount}, money))
                         : std::string(in(words::plan_not_funded));
@@ -277,26 +281,28 @@ std::string helpers_text(const voice& in, const plan_project& of, bool with_name
     return with_names && !names.empty() ? in(words::pair, many, joined(names, in(words::and_))) : many;
 }
 
-strategy_part objective_part(
+std::vector<strategy_part> objective_parts(
     const voice& in, const strategy_plan& plan, const plan_objective& one, std::uint64_t number, bool with_names) {
-    strategy_part part{in.number(number) + ". " + isolated(in.text(one.text)), {}, {}, {}};
-    if (!one.annulled.empty()) {
-        part.paragraphs.push_back(annulment_text(in, one));
-        return part;
-    }
-    std::vector<std::string> why;
-    if (one.is_dropped_by_room) why.emplace_back(in(words::change_deselected));
-    if (std::string support = support_text(in, one); !support.empty()) why.push_back(std::move(support));
-    if (one.ideas > 0) why.push_back(in(words::plan_ideas, rational(one.ideas)));
-    if (!one.answers.empty()) why.push_back(in(words::plan_answers, joined(lines_in(in, one.answers), " · ")));
-    if (!why.empty()) part.paragraphs.push_back(joined(why, " · "));
-    if (std::string tie = tie_sentence(in, one); !tie.empty()) part.paragraphs.push_back(std::move(tie));
-    if (!has_projects(one)) {
-        if (plan.expects_projects) part.paragraphs.emplace_back(in(words::plan_no_project));
-        return part;
-    }
-    part.table = project_table(in, plan, one, with_names);
-    return part;
+    const std::string title = in.number(number) + ". " + isolated(in.text(one.text));
+    if (!one.annulled.empty()) return {strategy_part{title, {annulment_text(in, one)}, {}, {}}};
+    std::vector<strategy_part> parts = prose_parts("", 1, one.details.description);
+    if (parts.empty() || !parts.back().points.empty()) parts.emplace_back();
+    parts.front().title = title;
+    strategy_part& part = parts.back();
+    if (one.is_dropped_by_room) part.paragraphs.emplace_back(in(words::change_deselected));
+    std::vector<std::string> issues;
+    issues.reserve(one.answers.size());
+    for (const local_text& line : one.answers) issues.push_back(quoted_name(in, in.text(line)));
+    part.paragraphs.push_back(joined_nonempty(
+        {vote_sentence(in, one), issues.empty() ? "" : in(words::objective_addresses, joined(issues, in(words::and_)))},
+        " "));
+    part.paragraphs.push_back(tie_sentence(in, one));
+    std::erase(part.paragraphs, "");
+    if (has_projects(one))
+        part.table = project_table(in, plan, one, with_names);
+    else if (plan.expects_projects)
+        part.paragraphs.emplace_back(in(words::plan_no_project));
+    return parts;
 }
 
 strategy_part not_adopted_part(const voice& in, const strategy_plan& plan, const plan_objective& one, bool with_names) {
@@ -306,11 +312,13 @@ strategy_part not_adopted_part(const voice& in, const strategy_plan& plan, const
 
 strategy_part support_requested(const voice& in, const strategy_plan& plan) {
     strategy_part part{std::string(in(words::plan_asked)), {}, {}, {}};
-    for (const plan_objective& objective : plan.objectives)
-        for (const plan_project& one : objective.projects)
-            if (one.is_active() && !one.with.empty())
-                part.points.push_back(in(words::plan_ask, isolated(one.with),
-                    isolated(one.what.empty() ? in.text(objective.text) : one.what)));
+    for (const partner_request& one : help_requests(in, plan)) {
+        std::vector<std::string> labels = one.titles;
+        if (!one.has_few_projects())
+            std::ranges::transform(
+                one.projects, labels.begin(), [&](const plan_project* project) { return in.digits(project->number); });
+        part.points.push_back(in(words::plan_ask, isolated(one.partner), joined(labels, " · ")));
+    }
     if (!part.points.empty()) part.paragraphs.emplace_back(in(words::plan_asked_about));
     if (plan.totals.cost && !plan.has_chosen) part.points.push_back(total_text(in, plan));
     return part;
@@ -389,8 +397,7 @@ strategy strategy_heading_of(const voice& in, const strategy_record& told) {
     all.title = in.text(told.title);
     all.held = in.text(told.paper.place);
     if (told.held > 0) all.held += (all.held.empty() ? "" : " · ") + in.date(told.held);
-    all.people = in(words::pair, in(words::people_joined), content::attendance_figure(in, told.attendance));
-    if (const std::string others = content::checked_in_text(in, told); !others.empty()) all.people += " · " + others;
+    all.people = content::attendance_line(in, told, told.plan_attendance());
     if (told.is_sample) all.sample = in(words::sample);
     all.edition = edition_of(in, told);
     return all;
@@ -400,7 +407,8 @@ strategy strategy_of(const voice& in, const strategy_record& told, bool with_nam
     const strategy_plan plan = plan_in_language(in, told);
     strategy all = strategy_heading_of(in, told);
     if (plan.is_tracked) all.parts.push_back(progress_part(in, plan));
-    append_filled(all.parts, {attention_part(in, plan), revisions_part(in, plan)});
+    append_filled(all.parts, {attention_part(in, plan), trends_part(in, plan), revisions_part(in, plan)});
+    append_parts(all.parts, plan_history_parts(in, plan));
     if (!plan.objectives.empty()) {
         all.parts.push_back(written_summary(in, told, plan));
         all.parts.back().callout = vision_cell(in, plan);
@@ -413,10 +421,8 @@ strategy strategy_of(const voice& in, const strategy_record& told, bool with_nam
         for (const std::string& text : content::notice_texts(in, vote.notices, notice_prominence::beside))
             all.parts.back().points.push_back(in(words::pair, quoted_name(in, in.text(vote.title)), text));
     std::uint64_t number = 0;
-    for (const plan_objective& one : plan.objectives) {
-        all.parts.push_back(objective_part(in, plan, one, ++number, with_names));
-        append_parts(all.parts, prose_parts("", 2, one.details.description));
-    }
+    for (const plan_objective& one : plan.objectives)
+        append_parts(all.parts, objective_parts(in, plan, one, ++number, with_names));
     for (const plan_objective& one : plan.not_adopted) all.parts.push_back(not_adopted_part(in, plan, one, with_names));
     append_parts(all.parts, added_tables(in, plan));
     append_parts(all.parts, prose_parts(std::string(in(words::governance)), 1, plan.added.governance));

@@ -72,6 +72,7 @@ struct strategy_part {
     bool is_landscape = false;
 
     strategy_cell callout{};  // the vision, before the paragraphs
+    std::vector<trend_chart> trends{};
 };
 
 struct strategy_link {
@@ -97,6 +98,7 @@ struct strategy {
     strategy_link other_version{};  // of the public page: with progress, or as adopted
     bool has_cover_page = true;     // in the Word file, with the contents
     plan_edition edition{};
+    bool leads_with_period = false;  // in the Word file, `held` is the headline
 };
 
 // Which of its two versions the public page shows, and where the other one is.

@@ -88,6 +88,22 @@ std::vector<const decision*> listed_votes(const minutes& told, content::document
     return votes;
 }
 
+bool is_translation_notice(const notice& one) { return one.kind == "translated"; }
+
+// One note for all the votes; "" if nothing was translated.
+std::string translations_note(const voice& in, const std::vector<const decision*>& votes) {
+    notice total;
+    std::uint64_t count = 0;
+    for (const decision* vote : votes)
+        for (const notice& one : vote->notices) {
+            if (!is_translation_notice(one)) continue;
+            count += std::get<std::uint64_t>(one.arguments.at(0).second);
+            total = one;
+            total.arguments.at(0).second = count;
+        }
+    return count == 0 ? "" : content::notice_text(in, total);
+}
+
 // A runoff that settled a tie is described with the result.
 strategy_part vote_history_part(const voice& in, const minutes& told, const std::vector<const decision*>& votes) {
     strategy_part part{std::string(in(words::history)), {}, {}, {}};
@@ -105,6 +121,8 @@ strategy_part vote_history_part(const voice& in, const minutes& told, const std:
             if (round.plan.id != vote->plan.id) continue;
             std::vector<notice> notices = round.notices;
             std::erase_if(notices, is_in_history);
+            if (content::has_check_codes(told))
+                std::erase_if(notices, is_translation_notice);  // their table has the note
             for (std::string& text : content::notice_texts(in, notices, notice_prominence::details))
                 if (std::ranges::count(sentences, text) == 0) sentences.push_back(std::move(text));
         }
@@ -163,10 +181,14 @@ std::vector<strategy_part> vote_annexes(const voice& in, const minutes& told, co
         {is_only_notes ? "" : std::string(in(words::plan_decided)), {}, votes_table(in, rows), {}}};
     if (std::cmp_less(votes.size(), std::ranges::count(told.decisions, true, &decision::speaks)))
         parts.front().notes.emplace_back(in(words::document_numbering));
+    parts.front().notes.push_back(translations_note(in, votes));
     parts.front().notes.push_back(proof);
     if (!content::has_check_codes(told)) parts.clear();
     append_parts(parts, std::move(sections));
     if (strategy_part part = vote_history_part(in, told, votes); !part.points.empty()) parts.push_back(std::move(part));
+    // Leftover ideas are unedited, so a strategy has them only on request.
+    const strategy_plan& plan = told.strategy.plan;
+    if (kind != content::document_kind::minutes && !plan.added.includes("ideas", plan.objectives.empty())) return parts;
     if (strategy_part part = also_said(in, told, kind); !part.points.empty()) parts.push_back(std::move(part));
     return parts;
 }

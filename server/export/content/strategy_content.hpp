@@ -52,11 +52,23 @@ strategy_part readings_part(const voice& in, const strategy_plan& plan);
 
 // Money, in funding_tables.cpp.
 
+// What is committed and still needed; "" if no funding is recorded.
+std::string funding_gap_text(const voice& in, const strategy_plan& plan);
+
 // A dropped project asks for no money.
 bool is_listed(const plan_project& project, const funding_source& source);
 
 bool has_funding(const strategy_plan& plan);
-strategy_part budget_part(const voice& in, const strategy_plan& plan);
+std::string funder_name(const voice& in, const funding_source& of);
+std::string still_needed_text(const voice& in, const cost_band& needed, const std::string& money);
+
+// What is still needed and has not been asked for; "" if nothing is known to be.
+std::string unrequested_sentence(const voice& in, const strategy_plan& plan);
+
+// Projects have subtotals by objective, unless those would only repeat other rows.
+enum class budget_rows : std::uint8_t { projects, objectives };
+strategy_part budget_part(const voice& in, const strategy_plan& plan, budget_rows rows = budget_rows::projects);
+
 strategy_part funding_sources_part(const voice& in, const strategy_plan& plan);
 
 // What is committed and still needed, and a point for each source that is asked. Without titles, the points give only
@@ -66,7 +78,7 @@ strategy_part funding_request_part(const voice& in, const strategy_plan& plan, b
 // Time, in work_plan.cpp. Without `has_bars`, it is a plain list.
 strategy_part work_plan_part(const voice& in, const strategy_plan& plan, bool has_bars);
 
-// For the plan page, the report and the slides, which have only plain tables. Empty without added content.
+// For the plan page and the report, which have only plain tables. Empty without added content.
 std::vector<strategy_part> added_tables(const voice& in, const strategy_plan& plan);
 
 }  // namespace sawt::exporting

@@ -77,16 +77,16 @@ document_parts landscape_chapters(const voice& in, const strategy_plan& plan) {
     return parts;
 }
 
-strategy_part groups_part(const voice& in, const minutes& told) {
+strategy_part groups_part(
+    const voice& in, const minutes& told, const std::vector<group_cut>& groups, const workshop_attendance& attendance) {
     strategy_part part{std::string(in(words::people_joined)), {}, {}, {}};
     part.table = {{std::string(in(words::group)), std::string(in(words::people_joined))}, {75, 25}, {},
         table_layout::list_with_total};
-    for (const group_cut& cut : told.joined)
+    for (const group_cut& cut : groups)
         if (cut.voters > 0)
             part.table.rows.push_back({{group_name(in, told.plan, cut.id), ""}, {in.number(cut.voters), ""}});
     if (part.table.rows.empty()) return part;
-    const workshop_attendance& attendance = told.strategy.attendance;
-    part.notes = {merged_groups_text(in, told, told.joined), content::groups_basis_text(in, attendance),
+    part.notes = {merged_groups_text(in, told, groups), content::groups_basis_text(in, attendance),
         content::checked_in_text(in, told.strategy)};
     if (attendance.people > attendance.recorded)
         part.table.rows.push_back({{std::string(in(words::attendance_others)), ""},
@@ -145,23 +145,28 @@ strategy_part result_part(
         part.paragraphs.push_back(motion_counts(in, of));
     else
         part.charts = result_charts(in, of, document_accent(told.plan.look.accent), rows);
+    if (of.role == item_role::projects && !told.plan.review_of.code.empty())
+        part.paragraphs.push_back(motion_counts(in, of));
     part.notes = {content::facts_line(in, of, content::facts_for::document)};
     if (!of.plan.as_cards && responses.size() > rows) {
         part.paragraphs.push_back(omitted_responses_text(in, of, rows));
         const std::vector rest(responses.begin() + static_cast<std::ptrdiff_t>(rows), responses.end());
         part.notes.insert(part.notes.begin(), in(words::pair, in(words::remaining_responses), joined(rest, " · ")));
     }
-    if (!of.why.how.empty()) part.notes.push_back(in.text(of.why.how));
+    // The rule of an agreement scale explains a measure that only the report prints.
+    const bool explains_chart = traits_of(of.plan.method)->unit != "agreement" || of.is_weighted() || decides(of.plan);
+    if (!of.why.how.empty() && explains_chart) part.notes.push_back(in.text(of.why.how));
     return part;
 }
 
 // The minutes have the evaluation among their polls.
-document_parts participants_chapter(const voice& in, const minutes& told, bool has_evaluation) {
-    document_parts parts{groups_part(in, told)};
+document_parts participants_chapter(const voice& in, const minutes& told, bool is_strategy) {
+    const workshop_attendance& attendance = is_strategy ? told.strategy.plan_attendance() : told.strategy.attendance;
+    document_parts parts{groups_part(in, told, is_strategy ? told.plan_groups : told.joined, attendance)};
     for (const decision& one : told.decisions) {
         if (!has_final_result(one) || !one.has_result()) continue;
-        if (one.role == item_role::profile) parts.push_back(profile_part(in, one));
-        if (one.role == item_role::evaluation && has_evaluation)
+        if (one.role == item_role::profile) parts.push_back(profile_part(in, one, attendance.people));
+        if (one.role == item_role::evaluation && is_strategy)
             parts.push_back(subsection(result_part(in, told, one, isolated(in.text(one.plan.title)), {})));
     }
     return parts.size() > 1 || !parts.front().table.rows.empty() ? parts : document_parts{};
@@ -289,6 +294,7 @@ document_parts main_chapters(
     const voice& in, const minutes& told, const strategy_plan& plan, content::document_kind kind) {
     document_parts parts;
     append_filled(parts, {revisions_part(in, plan)});
+    append_parts(parts, plan_history_parts(in, plan));
     append_parts(parts, background_chapter(in, told, plan));
     if (plan.objectives.empty())
         append_parts(parts, participants_chapter(in, told, kind != content::document_kind::minutes));
@@ -321,11 +327,15 @@ document_parts annexes(const voice& in, const minutes& told, const strategy_plan
 }  // namespace
 
 strategy strategy_of(const voice& in, const minutes& told, content::document_kind kind) {
+    const bool is_review = !told.plan.review_of.code.empty();
+    if (is_review) kind = content::document_kind::minutes;
     const bool is_minutes = kind == content::document_kind::minutes;
     strategy all = strategy_of(in, told.strategy, true);
     strategy_plan plan = plan_in_language(in, told.strategy);
     if (is_minutes) plan = plan_for_minutes(std::move(plan));
     if (is_minutes && !told.strategy.plan.is_version) all.edition = {};
+    if (is_review) all.edition = review_edition(in, told.plan.review_of);
+    if (is_minutes) all.people = content::attendance_line(in, told.strategy, told.strategy.attendance);
     all.kind = in(is_minutes ? words::document_minutes : words::document_strategy);
     all.logos = logos_of(in, told.plan.look, told.images);
     if (told.ends_early) all.warning = in(words::ends_early, in.number(told.entries));
@@ -338,6 +348,8 @@ strategy strategy_of(const voice& in, const minutes& told, content::document_kin
     if (!all.signatures.empty()) {
         parts.push_back(signatures_part(in, all.signatures));
         if (!plan.objectives.empty()) parts.back().paragraphs.emplace_back(in(words::document_approval));
+        if (!plan.objectives.empty() && !plan.is_version)
+            parts.back().paragraphs.push_back(in(words::pair, in(words::report_date), std::string(20, '_')));
     }
     append_parts(parts, annexes(in, told, plan, kind, all.proof));
     if (in.language() != told.strategy.language) mark_untranslated(in, told.strategy.plan, parts);

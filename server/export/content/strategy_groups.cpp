@@ -75,16 +75,14 @@ strategy_table group_figures_table(
             table.rows.push_back({{(of.adopts(row.id) ? "★ " : "") + isolated(label_of(in, of, row.id)), "", false,
                 of.is_void(row.id)}});
         }
+    const unsigned decimals = group_figure_decimals(of);
     double most = 0;
     for (const group_cut& cut : of.groups)
         for (const group_figure& figure : cut.figures) most = std::max(most, figure.fill);
     for (const group_cut& cut : groups) {
         table.heads.push_back(group_name(in, told.plan, cut.id));
         table.widths.push_back(width);
-        std::vector<sheet_cell> cells;
-        cells.reserve(cut.figures.size());
-        for (const group_figure& figure : cut.figures) cells.push_back(figure.value);
-        const auto texts = column_texts(in, of, cells);
+        const auto texts = group_figure_texts(in, of, cut, decimals);
         for (std::size_t row = 0; row < options.size(); ++row)
             table.rows[row].push_back({.text = texts[options[row]],
                 .beneath = "",

@@ -33,7 +33,7 @@ strategy_cell with_note(strategy_cell cell, const std::string& note);
 strategy_part table_part(const voice& in, word title, std::initializer_list<word> heads, std::vector<int> widths);
 
 void append_parts(std::vector<strategy_part>& to, std::vector<strategy_part> more);
-void append_filled(std::vector<strategy_part>& to, std::vector<strategy_part> more);  // those with rows or points
+void append_filled(std::vector<strategy_part>& to, std::vector<strategy_part> more);  // with rows, points or trends
 strategy_part subsection(strategy_part part);
 
 // The text, or else the word, marked as missing.
@@ -63,6 +63,9 @@ strategy_part written_summary(const voice& in, const strategy_record& told, cons
 // The strategy on one page.
 std::vector<strategy_part> summary_page(const voice& in, const strategy_record& told, const strategy_plan& plan);
 
+// Who met and voted, in short paragraphs, with a note on what the organisers added.
+strategy_part how_decided_part(const voice& in, const strategy_record& told, const strategy_plan& plan);
+
 // The summary as a few points for a slide.
 std::vector<std::string> summary_points(const voice& in, const strategy_plan& plan);
 
@@ -75,8 +78,8 @@ std::vector<strategy_part> group_sections(const voice& in, const minutes& told, 
 // The counted projects, with leads, deadlines and costs.
 strategy_part chosen_projects(const voice& in, const strategy_plan& plan);
 
-// Why it is an objective, and a table of its projects.
-strategy_part objective_part(
+// Its description, why it is an objective, and in the last part a table of its projects.
+std::vector<strategy_part> objective_parts(
     const voice& in, const strategy_plan& plan, const plan_objective& one, std::uint64_t number, bool with_names);
 
 // What a working group wrote for a priority that was not adopted.

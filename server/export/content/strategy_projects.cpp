@@ -4,7 +4,6 @@
 #include "server/export/content/plan_progress.hpp"
 #include "server/export/content/strategy_parts.hpp"
 #include "server/export/words.hpp"
-#include "server/export/content/idea_sources.hpp"
 #include "server/export/content/reasons_text.hpp"
 #include "server/export/content/strategy_content.hpp"
 #include "server/export/content/indicator_text.hpp"
@@ -19,6 +18,7 @@ namespace {
 
 word selection_word(const strategy_plan& plan, const plan_project& of) {
     if (of.status() == project_status::dropped) return words::report_dropped;
+    if (is_from_review(of)) return words::review_project;
     if (of.is_planned && (of.is_taken_up || of.origin == project_origin::organisers)) return words::change_added;
     if (of.is_chosen) return words::document_selected;
     const auto has_it = [&](const plan_objective& priority) {
@@ -28,19 +28,26 @@ word selection_word(const strategy_plan& plan, const plan_project& of) {
     return plan.has_chosen ? words::document_not_selected : words::document_proposed;
 }
 
+// Names are not translated, so a document in Latin letters only counts those in another script.
 std::string volunteer_names(const voice& in, const plan_project& of) {
+    const bool is_latin = locale_of(in.language()).script == "Latn";
     std::vector<std::string> names;
-    names.reserve(of.helpers.size());
     for (const std::string& name : of.helpers)
-        if (!name.empty()) names.push_back(isolated(name));
-    return names.empty() ? in.number(of.helpers.size()) : joined(names, in(words::and_));
+        if (!name.empty() && !(is_latin && is_in_other_script(in, name))) names.push_back(isolated(name));
+    if (names.empty()) return in.number(of.helpers.size());
+    const std::size_t others = of.helpers.size() - names.size();
+    return joined(names, in(words::and_)) + (others > 0 ? " " + in(words::and_more, in.number(others)) : "");
 }
 
 strategy_cell project_state(const voice& in, const strategy_plan& plan, const plan_project& of) {
-    const std::string votes = of.votes > 0 ? in(words::pair, in(words::plan_supporters), in.number(of.votes)) : "";
+    const std::string votes =
+        of.votes > 0 && !is_from_review(of) ? in(words::pair, in(words::plan_supporters), in.number(of.votes)) : "";
     const std::string funding = of.status() == project_status::dropped ? "" : funding_text(in, of);
+    const std::string kept = kept_against_review_note(in, plan, of);
+    if (!is_followed(plan, of) && !kept.empty()) return plain_cell(kept);
     if (!is_followed(plan, of)) return {funding.empty() ? std::string(in(selection_word(plan, of))) : funding, votes};
     strategy_cell cell{std::string(project_status_name(in, of.status())), funding.empty() ? votes : funding};
+    if (!kept.empty()) cell.beneath = kept;
     if (is_late(plan, of)) cell.note = in(words::report_overdue);
     return cell;
 }
@@ -82,17 +89,6 @@ strategy_part project_sheet(const voice& in, const strategy_plan& plan, const pl
     return part;
 }
 
-std::string ideas_text(const voice& in, const minutes& told, const plan_objective& of) {
-    const decision* vote = told.of(of.item);
-    if (vote == nullptr || !of.annulled.empty()) return {};
-    const auto found = std::ranges::find(vote->plan.options, of.option, &option::id);
-    if (found == vote->plan.options.end()) return {};
-    std::vector<std::string> ideas;
-    for (const std::string& idea : ideas_behind(in, told, *found))  // two spellings may have one translation
-        if (std::ranges::count(ideas, isolated(idea)) == 0) ideas.push_back(isolated(idea));
-    return ideas.empty() ? "" : in(words::pair, in(words::document_ideas), joined(ideas, " · "));
-}
-
 void add_reasons(const voice& in, const minutes& told, const plan_objective& of, std::vector<strategy_part>& to) {
     const auto vote = told.reasons.find(of.item);
     if (vote == told.reasons.end() || !of.annulled.empty()) return;
@@ -101,6 +97,9 @@ void add_reasons(const voice& in, const minutes& told, const plan_objective& of,
     to.push_back(subsection(reasons_part(in, *about, quoted_reasons_max)));
     to.back().title = in(words::reasons_heading);
     to.back().notes = std::exchange(to.back().paragraphs, {});
+    const std::string explanation(in(words::reasons_quoted));
+    const auto explains = [&](const strategy_part& one) { return std::ranges::count(one.notes, explanation) > 0; };
+    if (std::ranges::count_if(to, explains) > 1) std::erase(to.back().notes, explanation);
 }
 
 }  // namespace
@@ -122,10 +121,8 @@ std::vector<strategy_part> objective_chapters(const voice& in, const minutes& to
     std::vector<strategy_part> parts;
     std::uint64_t number = 0;
     for (const plan_objective& one : plan.objectives) {
-        strategy_part& head = parts.emplace_back(objective_part(in, plan, one, ++number, true));
-        head.table = {};
-        if (std::string ideas = ideas_text(in, told, one); !ideas.empty()) head.paragraphs.push_back(std::move(ideas));
-        append_parts(parts, prose_parts("", 2, one.details.description));
+        append_parts(parts, objective_parts(in, plan, one, ++number, true));
+        parts.back().table = {};
         add_reasons(in, told, one, parts);
         if (strategy_table table = indicator_table(in, plan, one.details.indicators); !table.rows.empty())
             parts.push_back(subsection({std::string(in(words::indicators)), {}, std::move(table), {}}));

@@ -39,7 +39,9 @@ std::string projects_sentences(const voice& in, const strategy_plan& plan) {
     if (not_adopted > 0) sentences.push_back(in(words::summary_not_adopted, rational(not_adopted)));
     if (const auto chosen = std::ranges::count(planned_projects(plan), true, &plan_project::is_chosen); chosen > 0)
         sentences.push_back(in(words::summary_selected, rational(chosen)));
+    sentences.push_back(review_projects_text(in, plan));
     sentences.push_back(organisers_changes_text(in, plan));
+    sentences.push_back(declined_decisions_text(in, plan));
     return joined_nonempty(std::move(sentences), " ");
 }
 
@@ -57,7 +59,7 @@ std::string as_paragraph(std::vector<std::string> sentences) {
 }
 
 std::string attendance_text(const voice& in, const strategy_record& told) {
-    return told.held > 0 ? content::attendance_sentences(in, told.attendance, told.held) : "";
+    return told.held > 0 ? content::attendance_sentences(in, told.plan_attendance(), told.held) : "";
 }
 
 strategy_table key_figures(const voice& in, const strategy_record& told, const strategy_plan& plan) {
@@ -68,7 +70,7 @@ strategy_table key_figures(const voice& in, const strategy_record& told, const s
     };
     const auto objectives =
         std::ranges::count_if(plan.objectives, [](const plan_objective& one) { return one.annulled.empty(); });
-    add(in.number(told.attendance.people), words::people_joined);
+    add(in.number(told.plan_attendance().people), words::people_joined);
     add(in.number(static_cast<std::uint64_t>(objectives)), words::plan_objectives);
     if (const std::uint64_t projects = plan.totals.projects; projects > 0)
         add(in.number(projects),
@@ -125,15 +127,19 @@ std::vector<strategy_part> summary_page(const voice& in, const strategy_record& 
     parts.push_back(objectives_overview(in, plan));
     if (strategy_part part = funding_request_part(in, plan, false); !part.paragraphs.empty())
         parts.push_back(subsection(std::move(part)));
-    parts.push_back(subsection({std::string(in(words::how_decided)),
-        without_empty(
-            {as_paragraph({attendance_text(in, told), voters_sentence(in, plan), projects_sentences(in, plan)})}),
-        {}, {}}));
+    strategy_part decided = subsection(how_decided_part(in, told, plan));
+    decided.paragraphs = without_empty({as_paragraph(decided.paragraphs)});
+    parts.push_back(std::move(decided));
+    return parts;
+}
+
+strategy_part how_decided_part(const voice& in, const strategy_record& told, const strategy_plan& plan) {
+    strategy_part part{std::string(in(words::how_decided)),
+        without_empty({attendance_text(in, told), voters_sentence(in, plan), projects_sentences(in, plan)}), {}, {}};
     const bool are_projects_from_room = plan.expects_projects && organisers_changes_text(in, plan).empty();
     if (plan.added.has_content)
-        parts.back().notes.emplace_back(
-            in(are_projects_from_room ? words::who_decided : words::who_decided_objectives));
-    return parts;
+        part.notes.emplace_back(in(are_projects_from_room ? words::who_decided : words::who_decided_objectives));
+    return part;
 }
 
 strategy_part written_summary(const voice& in, const strategy_record& told, const strategy_plan& plan) {
@@ -149,8 +155,7 @@ strategy_part written_summary(const voice& in, const strategy_record& told, cons
 std::vector<std::string> summary_points(const voice& in, const strategy_plan& plan) {
     const std::string vision = vision_cell(in, plan).text;
     return without_empty({vision.empty() ? "" : in(words::pair, in(words::vision), isolated(vision)),
-        voters_sentence(in, plan), objectives_sentence(in, plan), projects_sentences(in, plan),
-        joined(funding_request_part(in, plan).paragraphs, " ")});
+        voters_sentence(in, plan), objectives_sentence(in, plan), projects_sentences(in, plan), total_text(in, plan)});
 }
 
 std::string question_text(const voice& in, const decision& of) {

@@ -79,8 +79,8 @@ strategy_part work_plan_part(const voice& in, const strategy_plan& plan, bool ha
     std::erase(dates, "");
     add_bars(in, axis_for(dates), projects, part.table);
     for (const auto& row : part.table.rows)
-        if (part.notes.empty() && std::ranges::count(row, "◆", &strategy_cell::text) > 0)
-            part.notes.emplace_back(in(words::work_plan_deadline));
+        if (part.paragraphs.empty() && std::ranges::count(row, "◆", &strategy_cell::text) > 0)
+            part.paragraphs.emplace_back(in(words::work_plan_deadline));
     return part;
 }
 

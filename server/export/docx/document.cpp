@@ -18,19 +18,22 @@ namespace {
 // A longer paragraph need not stay on the page of what follows it.
 constexpr std::size_t kept_paragraph_bytes_max = 600;
 
-std::string field_mark(const std::string& type) { return "<w:r><w:fldChar w:fldCharType=\"" + type + "\"/></w:r>"; }
-
-std::string field_start(const std::string& code) {
-    return field_mark("begin") + R"(<w:r><w:instrText xml:space="preserve"> )" + code + " </w:instrText></w:r>" +
-        field_mark("separate");
-}
-
 std::string bookmark_of(std::size_t part) { return "_Toc" + std::to_string(1000 + part); }
 
 bool is_chapter(const strategy_part& part) { return part.level == 1 && !part.title.empty(); }
 
+std::string word_report_head(const word_blocks& write, const strategy& of) {
+    std::string xml = write.paragraph(isolated(of.title) + (of.kind.empty() ? "" : " · " + of.kind), {}) +
+        write.paragraph(of.held, {.style = "ReportTitle"});
+    for (const std::string& text : of.edition.lines) xml += write.paragraph(text, {.style = "Small"});
+    for (const std::string& text : {of.edition.warning, of.sample, of.warning})
+        if (!text.empty()) xml += write.paragraph(text, {.style = "TableText", .strong = true, .missing = true});
+    return xml + write.paragraph("", {.style = "Small"});
+}
+
 std::string word_cover(const word_blocks& write, const strategy& of) {
-    std::string xml = write.paragraph(of.kind, {.style = "Subtitle", .space_before = of.has_cover_page ? 1500 : 0}) +
+    if (of.leads_with_period) return word_report_head(write, of);
+    std::string xml = write.paragraph(of.kind, {.style = "Subtitle", .space_before = of.has_cover_page ? 800 : 0}) +
         write.paragraph(of.title, {.style = "Title"}) + write.paragraph(of.held, {.style = "Subtitle"});
     for (const std::string& text : of.edition.lines) xml += write.paragraph(text, {});
     for (const std::string& text : {of.edition.warning, of.sample, of.warning})
@@ -38,19 +41,20 @@ std::string word_cover(const word_blocks& write, const strategy& of) {
     return xml;
 }
 
-// Links with page references. Inside a TOC field, LibreOffice would not work the page numbers out.
+// Links without page numbers, which Word would work out only after asking the reader for permission.
 std::string word_contents(const voice& in, const word_blocks& write, const strategy& of) {
+    constexpr std::size_t chapters_on_cover_max = 22;
     std::vector<std::size_t> chapters;
     for (std::size_t i = 0; i < of.parts.size(); ++i)
         if (is_chapter(of.parts[i])) chapters.push_back(i);
-    std::string xml = write.paragraph(std::string(in(words::document_contents)), {.style = "TOCHeading"});
+    std::string xml = write.paragraph(std::string(in(words::document_contents)),
+        {.style = "TOCHeading", .begins_page = chapters.size() > chapters_on_cover_max});
     for (const std::size_t i : chapters) {
         const std::string& title = of.parts[i].title;
         xml += write.paragraph(title.find("\u2068") == std::string::npos ? isolated(title) : title,
             {.style = "TOC1",
                 .xml_before = "<w:hyperlink w:anchor=\"" + bookmark_of(i) + "\">",
-                .xml_after = "<w:r><w:tab/></w:r>" + field_start("PAGEREF " + bookmark_of(i) + " \\h") +
-                    "<w:r><w:t>·</w:t></w:r>" + field_mark("end") + "</w:hyperlink>"});
+                .xml_after = "</w:hyperlink>"});
     }
     return xml;
 }
@@ -94,6 +98,33 @@ std::string chart_run(
         "graphic"_a = ooxml::chart_graphic(relationship));
 }
 
+// Adds charts to a file, and gives the paragraphs that show them.
+struct word_charts {
+    ooxml::package_writer& files;
+    ooxml::relationships& links;
+    std::size_t count = 0;
+
+    std::string add(const result_chart& chart, const ooxml::chart_style& style) {
+        ooxml::add_chart(files, chart, ++count, style);
+        const std::string relationship = links.add("chart", "charts/chart" + std::to_string(count) + ".xml");
+        // In a right-to-left paragraph, LibreOffice reverses the digits of a chart's numbers.
+        return std::string("<w:p><w:pPr>") +
+            (chart.is == result_chart::shape::trend ? R"(<w:pStyle w:val="Small"/>)" : "<w:keepNext/>") +
+            R"(<w:bidi w:val="0"/></w:pPr>)" + chart_run(chart, style, count, relationship) + "</w:p>";
+    }
+
+    std::string add(const word_blocks& write, const std::vector<trend_chart>& trends, bool is_right_to_left) {
+        std::vector<std::string> blocks;
+        blocks.reserve(trends.size());
+        for (const trend_chart& one : trends)
+            blocks.push_back(
+                write.paragraph(one.subtitle + " · " + one.chart.title, {.style = "TableText", .strong = true}) +
+                add(one.chart, {"word", 9, is_right_to_left, 81, 44}) +
+                write.paragraph(one.caption, {.style = "Small"}));
+        return write.side_by_side(blocks);
+    }
+};
+
 }  // namespace
 
 ooxml::package word_document(const voice& in, const strategy& of) {
@@ -102,7 +133,7 @@ ooxml::package word_document(const voice& in, const strategy& of) {
         landscape(in.is_right_to_left(), in.is_wording_right_to_left(), accent, word_landscape_width);
     ooxml::package_writer files;
     ooxml::relationships links;
-    std::size_t charts = 0;
+    word_charts charts{files, links};
     std::vector<word_section> sections{
         {word_cover(portrait, of) + (of.has_cover_page ? word_contents(in, portrait, of) : "")}};
     for (std::size_t i = 0; i < of.parts.size(); ++i) {
@@ -121,12 +152,9 @@ ooxml::package word_document(const voice& in, const strategy& of) {
         for (const result_chart& chart : part.charts) {
             ooxml::chart_style style{"word", 10, in.is_right_to_left(), 169};
             style.height_mm = ooxml::chart_height_mm(chart.is, chart.categories.size(), chart.label_length, style);
-            ooxml::add_chart(files, chart, ++charts, style);
-            const std::string relationship = links.add("chart", "charts/chart" + std::to_string(charts) + ".xml");
-            // In a right-to-left paragraph, LibreOffice reverses the digits of a chart's numbers.
-            body += R"(<w:p><w:pPr><w:keepNext/><w:bidi w:val="0"/></w:pPr>)" +
-                chart_run(chart, style, charts, relationship) + "</w:p>";
+            body += charts.add(chart, style);
         }
+        body += charts.add(write, part.trends, in.is_right_to_left());
         body += write.table(part.table) + write.board(part.board);
         for (const std::string& point : part.points)
             body += write.paragraph(point,

@@ -71,8 +71,9 @@ std::string word_blocks::paragraph(const std::string& text, const paragraph_form
     for (std::size_t start = 0, end = 0; end != std::string::npos; start = end + 1) {
         end = text.find('\n', start);
         const std::string line = text.substr(start, end - start);
+        const bool names_point = format.style == "ListBullet" && start == 0 && end != std::string::npos;
         runs += (start > 0 ? "<w:r><w:br/></w:r>" : "") +
-            text_runs(has_letters(line) ? line : isolated(line), rtl, letters);
+            text_runs(has_letters(line) ? line : isolated(line), rtl, names_point ? "<w:b/><w:bCs/>" : letters);
     }
     return xml + "</w:pPr>" + format.xml_before + runs + format.xml_after + "</w:p>";
 }
@@ -91,6 +92,15 @@ std::string word_blocks::cell_content(const strategy_cell& of, paragraph_format 
     if (!of.beneath.empty())
         xml += paragraph(of.beneath, {.style = "Small", .is_amount = format.is_amount, .stays_with_next = stays});
     return xml;
+}
+
+// A shaded paragraph in the middle of the row, so that the bars of adjacent rows do not touch.
+std::string word_blocks::bar_cell(int percent, std::size_t columns) const {
+    return fmt::format(
+        R"(<w:tc><w:tcPr><w:tcW w:w="{}" w:type="dxa"/><w:gridSpan w:val="{}"/><w:tcMar><w:left w:w="0" w:type="dxa"/>)"
+        R"(<w:right w:w="0" w:type="dxa"/></w:tcMar><w:vAlign w:val="center"/></w:tcPr><w:p><w:pPr>)"
+        R"(<w:pStyle w:val="Small"/><w:shd w:val="clear" w:color="auto" w:fill="{}"/></w:pPr></w:p></w:tc>)",
+        text_width_ * percent / 100, columns, accent_);
 }
 
 // In a Gantt table, a year's heading covers its quarters.
@@ -128,12 +138,20 @@ std::string word_blocks::list_rows(const strategy_table& of) const {
     for (std::size_t at = 0; at < of.rows.size(); ++at) {
         const std::size_t left = of.rows.size() - at - 1;
         const bool is_total = of.layout == table_layout::list_with_total && left == 0;
-        const bool stays = left > 0 && (of.rows.size() <= unbroken_rows_max || at == 0 || left == 1);
+        // A row without a first cell continues or sums up those above it.
+        const bool stays = left > 0 &&
+            (of.rows.size() <= unbroken_rows_max || at == 0 || left == 1 || of.rows[at + 1].front().text.empty());
         cells.clear();
         for (std::size_t i = 0; i < of.rows[at].size(); ++i) {
             const strategy_cell& cell = of.rows[at][i];
-            const std::string tint =
-                cell.tint > 0 ? tinted(accent_, (of.layout == table_layout::gantt ? 0.8 : 0.45) * cell.tint) : "";
+            if (of.layout == table_layout::gantt && cell.tint > 0) {
+                const std::size_t first = i;
+                int width = of.widths[i];
+                while (i + 1 < of.rows[at].size() && of.rows[at][i + 1].tint > 0) width += of.widths[++i];
+                cells += bar_cell(width, i - first + 1);
+                continue;
+            }
+            const std::string tint = cell.tint > 0 ? tinted(accent_, 0.45 * cell.tint) : "";
             cells += word_cell(of.widths[i],
                 cell_content(cell,
                     {.strong = is_total || cell.is_strong,
@@ -202,6 +220,14 @@ std::string word_blocks::board(const category_board& of) const {
         xml += word_row(names) + word_row(lists);
     }
     return framed(std::vector<int>(of.columns, width), xml);
+}
+
+std::string word_blocks::side_by_side(const std::vector<std::string>& blocks) const {
+    std::string xml;
+    for (std::size_t i = 0; i < blocks.size(); i += 2)
+        xml += word_row(
+            word_cell(50, blocks[i]) + word_cell(50, i + 1 < blocks.size() ? blocks[i + 1] : paragraph("", {})));
+    return xml.empty() ? "" : framed({50, 50}, xml);
 }
 
 // Without a paragraph after it, a table would join the next one.

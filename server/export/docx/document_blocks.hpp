@@ -35,9 +35,13 @@ public:
     std::string table(const strategy_table& of) const;
     std::string board(const category_board& of) const;
 
+    // Two to a row. Each is the XML of some paragraphs.
+    std::string side_by_side(const std::vector<std::string>& blocks) const;
+
 private:
     std::string word_cell(
         int percent, const std::string& content, const std::string& fill = "", std::size_t columns = 1) const;
+    std::string bar_cell(int percent, std::size_t columns) const;
     std::string head_row(const strategy_table& of) const;
     std::string key_figure_rows(const strategy_table& of) const;
     std::string list_rows(const strategy_table& of) const;

@@ -22,10 +22,9 @@ std::string word_part(const std::string& root, const std::string& content) {
         std::string(ooxml::drawing_namespaces) + ">" + content + "</w:" + root + ">";
 }
 
-// Only the program that opens the file knows the page numbers for the contents list. Without the compatibility mode,
-// Word opens the file as one from an old version.
+// Without the compatibility mode, Word opens the file as one from an old version.
 constexpr std::string_view word_settings =
-    R"(<w:updateFields w:val="true"/><w:compat><w:compatSetting w:name="compatibilityMode")"
+    R"(<w:compat><w:compatSetting w:name="compatibilityMode")"
     R"( w:uri="http://schemas.microsoft.com/office/word" w:val="15"/></w:compat>)";
 
 constexpr std::string_view word_bullets =
@@ -47,20 +46,19 @@ std::string word_styles(const ooxml::script_settings& scripts, const std::string
                       soft = R"(<w:color w:val="55606B"/>)";
     const std::string rule =
         R"(<w:pBdr><w:bottom w:val="single" w:sz="12" w:space="6" w:color=")" + accent + "\"/></w:pBdr>";
-    const std::string dots =
-        R"(<w:tabs><w:tab w:val="right" w:leader="dot" w:pos=")" + std::to_string(word_text_width) + "\"/></w:tabs>";
     const std::string callout = fmt::format(
         R"(<w:pBdr><w:top {line}/><w:left {line}/><w:bottom {line}/><w:right {line}/></w:pBdr><w:shd w:val="clear" w:color="auto" w:fill="{accent}"/>)",
         "line"_a = R"(w:val="single" w:sz="4" w:space="6" w:color=")" + accent + "\"", "accent"_a = accent);
     const std::vector<paragraph_style> styles{
         {"Title", "Title", 56, rule + R"(<w:spacing w:before="120" w:after="300"/>)", heading},
+        {"ReportTitle", "Report Title", 36, R"(<w:spacing w:after="80"/>)", heading},
         {"Subtitle", "Subtitle", 28, R"(<w:spacing w:after="100"/>)", soft},
         {"Heading1", "heading 1", 30,
             R"(<w:keepNext/><w:spacing w:before="400" w:after="120"/><w:outlineLvl w:val="0"/>)", heading},
         {"Heading2", "heading 2", 24,
             R"(<w:keepNext/><w:spacing w:before="260" w:after="80"/><w:outlineLvl w:val="1"/>)", heading},
-        {"TOCHeading", "TOC Heading", 26, R"(<w:keepNext/><w:spacing w:before="900" w:after="120"/>)", heading},
-        {"TOC1", "toc 1", 21, dots + R"(<w:spacing w:after="50"/>)"},
+        {"TOCHeading", "TOC Heading", 26, R"(<w:keepNext/><w:spacing w:before="500" w:after="120"/>)", heading},
+        {"TOC1", "toc 1", 21, R"(<w:spacing w:after="20"/>)"},
         {"ListBullet", "List Bullet", 20, R"(<w:numPr><w:numId w:val="1"/></w:numPr><w:spacing w:after="30"/>)"},
         {"Header", "header", 26, R"(<w:spacing w:before="200" w:after="0"/>)", "<w:b/><w:bCs/>"},
         {"Footer", "footer", 16, R"(<w:spacing w:after="0"/>)", soft},

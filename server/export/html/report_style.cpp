@@ -88,12 +88,17 @@ h1,h2,h3,p,li,.strategy td,.strategy th,.outcomes tbody th{overflow-wrap:anywher
 html[dir=rtl] .progress{transform:scaleX(-1)}
 .progress rect{stroke:#fff;stroke-width:2;vector-effect:non-scaling-stroke}
 .progress .done{fill:#1c6b3c}.progress .in-progress{fill:#2f6fb3}.progress .not-started{fill:#8d8778}.progress .dropped{fill:#3d444b}
+.trends{display:grid;grid-template-columns:repeat(auto-fill,minmax(min(300px,100%),1fr));gap:16px 28px;margin-block-start:8px}
+.trends figure{margin:0;break-inside:avoid;overflow-wrap:anywhere}
+.trends figure>svg{display:block;width:100%;direction:ltr;font-size:12px;overflow:visible}
+.trends text{paint-order:stroke;stroke:#fff;stroke-width:3px}
+.trends .soft{white-space:pre-line}.trends .key{margin:0}.trends .key span{display:inline-block;margin-inline-end:8px}.trends .key svg{width:18px;height:12px}
 .totals{margin-block-start:8px;line-height:2.1}
 [data-status]{display:inline-block;border-radius:4px;padding:1px 6px;line-height:1.6;font-weight:600;background:var(--track)}
 [data-status=done]{background:#dcf0e2;color:#14532d}[data-status=in-progress]{background:#dfebf8;color:#17477a}[data-status=dropped]{background:#3d444b;color:#fff}[data-status=overdue]{background:#fde3dc;color:#8a1010}
 .strategy-part ul{padding-inline-start:20px}
 .strategy-part li{margin-block-start:4px}
-.w5{width:5%}.w8{width:8%}.w10{width:10%}.w11{width:11%}.w12{width:12%}.w13{width:13%}.w14{width:14%}.w15{width:15%}.w18{width:18%}.w19{width:19%}.w22{width:22%}.w27{width:27%}.w42{width:42%}
+.w5{width:5%}.w6{width:6%}.w8{width:8%}.w10{width:10%}.w11{width:11%}.w12{width:12%}.w13{width:13%}.w14{width:14%}.w15{width:15%}.w18{width:18%}.w19{width:19%}.w22{width:22%}.w27{width:27%}.w42{width:42%}
 @media screen and (min-width:1200px){main:has(.strategy){max-width:1180px}}
 @media(max-width:640px){main{padding:16px 14px}}
 @media screen and (max-width:1199px),(max-width:640px){.strategy,.strategy tbody,.strategy tr,.strategy td,.strategy tbody th{display:block;width:auto}.strategy thead{display:none}.strategy tr{padding-block:10px;border-block-end:1px solid var(--strong)}.strategy td,.strategy tbody th{border:0;padding:2px 0}.strategy td:not(:first-child)[data-head]::before{content:attr(data-head) var(--colon);color:var(--soft)}}

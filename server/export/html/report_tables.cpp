@@ -70,6 +70,7 @@ std::vector<column> columns_of(const voice& in, const decision& of, const sheet_
 // Tinted by how much of the longest bar each figure is, so that what a group likes best is seen at once.
 std::vector<column> group_columns(const voice& in, const minutes& told, const decision& of, const sheet_table& table) {
     std::vector<column> columns;
+    const unsigned decimals = group_figure_decimals(of);
     double most = 0;
     for (const group_cut& cut : of.groups)
         for (const group_figure& figure : cut.figures) most = std::max(most, figure.fill);
@@ -79,9 +80,7 @@ std::vector<column> group_columns(const voice& in, const minutes& told, const de
         column made{bdi(group_name(in, told.plan, cut.id)) + "<br><small>" +
                 escaped(in(words::n_of_m, in.number(people), in.number(cut.voters))) + "</small>",
             "group", {}};
-        std::vector<sheet_cell> cells;
-        for (const group_figure& figure : cut.figures) cells.push_back(figure.value);
-        const auto texts = column_texts(in, of, cells);
+        const auto texts = group_figure_texts(in, of, cut, decimals);
         for (const sheet_row& row : table.rows) {
             const std::size_t option = number_of(of, row.id);
             if (option == 0) {
@@ -147,7 +146,7 @@ std::string tables_html(const voice& in, const decision& of, std::string_view ca
     return html;
 }
 
-std::size_t width_of(std::span<const column> columns) {
+std::size_t columns_width(std::span<const column> columns) {
     std::size_t width = 0;
     for (const column& one : columns) width += one.width;
     return width;
@@ -231,7 +230,7 @@ std::string result_tables(const voice& in, const minutes& told, const decision& 
         std::vector<column> columns = has_chart ? chart_columns(in, of, table, accent) : std::vector<column>{}, groups;
         std::ranges::move(columns_of(in, of, table), std::back_inserter(columns));
         if (is_first) groups = group_columns(in, told, of, table);
-        const bool side_by_side = width_of(columns) + width_of(groups) <= across_max;
+        const bool side_by_side = columns_width(columns) + columns_width(groups) <= across_max;
         if (side_by_side) columns.insert(columns.end(), groups.begin(), groups.end());
         // The first table is the result itself and needs no name.
         html += tables_html(in, of, is_first ? "" : in.sheet(table.caption), table.rows, columns);

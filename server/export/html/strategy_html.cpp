@@ -1,6 +1,9 @@
 #include "server/export/html.hpp"
 #include "server/export/html/report_parts.hpp"
 #include "server/export/html/strategy_html.hpp"
+#include "server/export/html/trend_svg.hpp"
+
+#include <boost/algorithm/string/replace.hpp>
 
 namespace sawt::exporting {
 
@@ -18,6 +21,14 @@ std::string lines_html(const std::string& text) {
         html += (start > 0 ? "<br>" : "") + said_html(text.substr(start, end - start));
     }
     return html;
+}
+
+// The preview draws no charts, but the console searches it for texts that lack a translation.
+std::string chart_labels_html(const result_chart& chart) {
+    std::string html = "<div hidden>";
+    for (const auto& one : chart.categories) html += bdi(one.label);
+    for (const auto& one : chart.all_series) html += bdi(one.name);
+    return html + "</div>";
 }
 
 std::string status_label(std::string_view status, const std::string& html) {
@@ -93,7 +104,8 @@ std::string document_table_html(const strategy_table& table) {
 
 std::string list_html(const std::vector<std::string>& points) {
     std::string html;
-    for (const std::string& point : points) html += "<li>" + prose(point) + "</li>";
+    for (const std::string& point : points)
+        html += "<li>" + boost::replace_all_copy(prose(point), "\n", "<br>") + "</li>";
     return html.empty() ? "" : "<ul>" + html + "</ul>";
 }
 
@@ -103,7 +115,7 @@ std::string part_html(const strategy_part& part, const std::string& table) {
     if (!part.title.empty()) html += "<" + heading + prose(part.title) + "</" + heading;
     if (!part.callout.text.empty()) html += "<blockquote>" + cell_html(part.callout) + "</blockquote>";
     for (const std::string& text : part.paragraphs) html += "<p>" + prose(text) + "</p>";
-    html += totals_html(part.totals) + table + list_html(part.points);
+    html += totals_html(part.totals) + trends_html(part.trends) + table + list_html(part.points);
     for (const std::string& note : part.notes) html += "<p class=\"soft\">" + prose(note) + "</p>";
     return html + "</section>";
 }
@@ -140,11 +152,13 @@ std::string strategy_html(const strategy& of) {
 report document_preview(const voice& in, const strategy& of, std::string_view font_faces) {
     constexpr std::string_view style =
         "main{max-width:1100px}table{margin-block:8px}td,th{vertical-align:top;text-align:start}td small{display:block}"
-        ".period{background:var(--act)}.title{background:var(--act-soft);font-weight:700}";
-    std::string body = "<header><p class=\"kind\">" + escaped(of.kind) + "</p><h1>" + bdi(of.title) + "</h1>" +
-        edition_html(of.edition) + "</header>";
+        ".period{background:linear-gradient(var(--act),var(--act)) center/100% 1em no-repeat}"
+        ".title{background:var(--act-soft);font-weight:700}";
+    std::string body = "<header><p class=\"kind\">" + escaped(of.kind) + "</p><h1>" + bdi(of.title) + "</h1><p>" +
+        bdi(of.host) + "</p><p>" + bdi(of.held) + "</p>" + edition_html(of.edition) + "</header>";
     for (strategy_part part : of.parts) {
         std::string tables = document_table_html(part.table);
+        for (const result_chart& chart : part.charts) tables += chart_labels_html(chart);
         for (const category_board::field& field : part.board.fields) {
             std::vector<std::string> cards;
             for (const auto& card : field.cards) cards.push_back(isolated(card.text));

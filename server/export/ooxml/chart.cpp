@@ -294,17 +294,75 @@ std::string plane_plot(const result_chart& chart, const chart_style& style) {
         plane_axis_xml(chart, true, style) + solid_fill("F6F3EC");
 }
 
+// "" if it has no points.
+std::string trend_series(const result_chart& chart, std::size_t index, const chart_style& style) {
+    const result_chart::series& series = chart.all_series[index];
+    std::string days, values;
+    bool is_whole = true;
+    std::size_t first = 0, count = 0;
+    const bool is_line = index == trend_chart::readings, is_revised = index == trend_chart::revised_targets;
+    const std::string target_place = chart.up.to < 10'000 ? "r" : "t", place = is_revised ? "b" : target_place;
+    for (std::size_t row = 0; row < series.values.size(); ++row) {
+        if (!series.values[row]) continue;
+        if (count == 0) first = row + 2;
+        days += cached_point(count, decimal_text(*chart.all_series[trend_chart::days].values[row]));
+        values += cached_point(count, decimal_text(*series.values[row]));
+        is_whole = is_whole && *series.values[row] == std::floor(*series.values[row]);
+        ++count;
+    }
+    if (count == 0) return {};
+    const std::string labels = fmt::format(
+        R"(<c:dLbls><c:numFmt formatCode="{}" sourceLinked="0"/><c:spPr><a:noFill/></c:spPr><c:txPr><a:bodyPr wrap="none"/>)"
+        R"(<a:p><a:pPr><a:defRPr b="1">{}</a:defRPr></a:pPr></a:p></c:txPr>{}</c:dLbls>)",
+        is_whole ? "#,##0" : "General", colour_xml(series.colour), label_place(place, true));
+    const bool has_labels = !is_line && count <= trend_chart::labelled_targets_max;
+    const std::string target_symbol = is_revised ? "diamond" : "dash";
+    return series_start(index - 1,
+               reference(true, index + 1, 1, 1, cached_point(0, cell_xml(series.name, style.is_right_to_left)))) +
+        fmt::format(
+            R"(<c:spPr>{colour}<a:ln w="22225">{line}</a:ln></c:spPr><c:marker><c:symbol val="{symbol}"/><c:size val="{size}"/>)"
+            R"({fill}</c:marker>{labels}<c:xVal>{x}</c:xVal><c:yVal>{y}</c:yVal><c:smooth val="0"/></c:ser>)",
+            "colour"_a = colour_xml(series.colour), "line"_a = is_line ? colour_xml(series.colour) : "<a:noFill/>",
+            "symbol"_a = is_line ? "circle" : target_symbol, "size"_a = index == trend_chart::targets ? 11 : 6,
+            "fill"_a = solid_fill(series.colour), "labels"_a = has_labels ? labels : "",
+            "x"_a = reference(false, 1, first, count, days), "y"_a = reference(false, index + 1, first, count, values));
+}
+
+std::string trend_plot(const result_chart& chart, const chart_style& style) {
+    std::string series;
+    for (std::size_t i = trend_chart::readings; i < chart.all_series.size(); ++i)
+        series += trend_series(chart, i, style);
+    return fmt::format(
+        R"(<c:layout/><c:scatterChart><c:scatterStyle val="lineMarker"/><c:varyColors val="0"/>{series})"
+        R"(<c:axId val="1"/><c:axId val="2"/></c:scatterChart>)"
+        R"(<c:valAx><c:axId val="1"/>{along}<c:delete val="0"/><c:axPos val="b"/><c:numFmt formatCode="mm\/yyyy" sourceLinked="0"/>)"
+        R"(<c:majorTickMark val="out"/><c:minorTickMark val="none"/><c:tickLblPos val="low"/>{line}<c:crossAx val="2"/>)"
+        R"(<c:crosses val="min"/><c:crossBetween val="midCat"/><c:majorUnit val="{days}"/></c:valAx>)"
+        R"(<c:valAx><c:axId val="2"/>{up}<c:delete val="0"/><c:axPos val="l"/><c:majorGridlines>{grid}</c:majorGridlines>)"
+        R"(<c:numFmt formatCode="{format}" sourceLinked="0"/><c:majorTickMark val="none"/><c:minorTickMark val="none"/>)"
+        R"(<c:tickLblPos val="low"/><c:spPr><a:ln><a:noFill/></a:ln></c:spPr><c:crossAx val="1"/><c:crosses val="min"/>)"
+        R"(<c:crossBetween val="midCat"/><c:majorUnit val="{step}"/></c:valAx>)",
+        "series"_a = series, "along"_a = scaling_xml(chart.along, false), "up"_a = scaling_xml(chart.up, false),
+        "line"_a = line_xml("857F70"), "grid"_a = line_xml("E4E0D5"), "days"_a = decimal_text(chart.along.step),
+        "step"_a = decimal_text(chart.up.step), "format"_a = chart.up.step < 1 ? "General" : "#,##0");
+}
+
+std::string plot_xml(const result_chart& chart, const chart_style& style) {
+    if (chart.is == shape::trend) return trend_plot(chart, style);
+    return chart.is == shape::scatter ? plane_plot(chart, style) : bars_plot(chart, style);
+}
+
 // A stacked chart's invisible first series keeps its blank entry: viewers disagree on which entry has the index 0.
 std::string legend_xml(const result_chart& chart, const chart_style& style) {
     if (chart.is == shape::bars) return {};
-    const bool is_stacked = chart.is == shape::stacked;
+    const bool is_below = chart.is != shape::scatter;
     return fmt::format(R"(<c:legend><c:legendPos val="{side}"/><c:overlay val="0"/><c:txPr><a:bodyPr/><a:p><a:pPr>)"
                        R"(<a:defRPr sz="{size}"/></a:pPr></a:p></c:txPr></c:legend>)",
-        "side"_a = is_stacked ? "b" : (style.is_right_to_left ? "l" : "r"), "size"_a = style.points * 90);
+        "side"_a = is_below ? "b" : (style.is_right_to_left ? "l" : "r"), "size"_a = style.points * 90);
 }
 
 std::string chart_xml(const result_chart& chart, const chart_style& style) {
-    const bool is_plane = chart.is == shape::scatter;
+    const bool is_plane = chart.is == shape::scatter || chart.is == shape::trend;
     return fmt::format(
         R"(<c:chartSpace xmlns:c="http://schemas.openxmlformats.org/drawingml/2006/chart"{spaces}><c:roundedCorners val="{rounded:d}"/>)"
         R"(<c:chart>{unit}<c:autoTitleDeleted val="{untitled}"/><c:plotArea>{plot})"
@@ -313,8 +371,7 @@ std::string chart_xml(const result_chart& chart, const chart_style& style) {
         R"(<a:latin typeface="Calibri"/><a:cs typeface="Arial"/></a:defRPr></a:pPr></a:p></c:txPr>)"
         R"(<c:externalData r:id="rId1"><c:autoUpdate val="0"/></c:externalData></c:chartSpace>)",
         "spaces"_a = drawing_namespaces, "unit"_a = is_plane ? "" : title_xml(chart.unit, style),
-        "untitled"_a = is_plane ? "1" : "0", "plot"_a = is_plane ? plane_plot(chart, style) : bars_plot(chart, style),
-        "rounded"_a = style.has_panel,
+        "untitled"_a = is_plane ? "1" : "0", "plot"_a = plot_xml(chart, style), "rounded"_a = style.has_panel,
         "panel"_a = style.has_panel ? colour_xml("FFFFFF") + "<a:ln>" + colour_xml("D8D2C6") + "</a:ln>"
                                     : "<a:noFill/><a:ln><a:noFill/></a:ln>",
         "legend"_a = legend_xml(chart, style), "size"_a = style.points * 100);

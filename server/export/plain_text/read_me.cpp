@@ -46,6 +46,7 @@ std::string read_me(const minutes& of, const time_zone& zone, bool proven, bool 
         file("sheets-" + language + ".xlsx", sheets_are);
         file("plan-" + language + ".docx", of.strategy.plan.objectives.empty() ? words::minutes_is : words::plan_is);
         if (!of.strategy.plan.objectives.empty()) file("minutes-" + language + ".docx", words::minutes_is);
+        if (!of.strategy.plan.objectives.empty()) file("strategy-" + language + ".pptx", words::strategy_slides_are);
         file("slides-" + language + ".pptx", words::slides_are);
         file("plan-" + language + ".html", plan_page_is);
         file("log.csv", csv_is);

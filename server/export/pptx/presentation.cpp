@@ -157,8 +157,54 @@ public:
         const std::size_t slides = pptx::slides_for_table(part.table, slide_content);
         for (std::size_t slide = 0; slide < slides; ++slide) {
             add(texts(part.title, {joined(part.paragraphs, " ")}, joined(part.notes, " ")) +
-                    frame(part.title, table(part.table, pptx::rows_on_slide(part.table, slide, slides))),
+                    frame(part.title,
+                        table(part.table, pptx::rows_on_slide(part.table, slide, slides),
+                            {pptx::table_points(part.table)})),
                 content_links());
+        }
+    }
+
+    // Each block takes its height from `rest`. If the table needs further slides, they repeat the other blocks.
+    void add_slide(const content::strategy_slide& slide) {
+        const strategy_part& part = slide.part;
+        pptx::box rest{pptx::margin_mm, 35, pptx::content_width_mm, 148};
+        const auto take = [&](std::int64_t height) {
+            constexpr std::int64_t gap = 5;
+            const pptx::box taken{rest.x, rest.y, rest.width, height};
+            rest.y += height + gap;
+            rest.height -= height + gap;
+            return taken;
+        };
+        const auto height_of = [&](const std::string& text, int points) {
+            return 4 +
+                static_cast<std::int64_t>(pptx::text_height_mm(text, points, static_cast<double>(rest.width - 6)));
+        };
+        std::string shapes;
+        if (!part.callout.text.empty()) shapes += figure_panels(9, std::span(&part.callout, 1), take(62), 36);
+        if (!part.paragraphs.empty()) {
+            const std::string text = joined(part.paragraphs, "\n");
+            const int points = width_of(text) > 170 && !part.table.rows.empty() ? 16 : 20;
+            const pptx::box place = take(height_of(text, points));
+            std::string body;
+            for (const std::string& one : part.paragraphs) body += paragraph(one, size_of(points), "17212B");
+            shapes += pptx::placeholder(3, "body", body, &place);
+        }
+        if (!slide.figures.empty()) shapes += figure_panels(10, slide.figures, take(34), 28);
+        std::string footnote;
+        if (const std::string note = shortened(joined(part.notes, " "), 4 * note_length_max); !note.empty()) {
+            const std::int64_t height = height_of(note, 12);
+            rest.height -= height;
+            footnote = note_shape(note, {rest.x, rest.y + rest.height + 2, rest.width, height});
+        }
+        if (part.table.rows.empty()) return add(texts(part.title, {}, "") + shapes + footnote, content_links());
+        const auto [type, slides] = pptx::fit_table(part.table, rest);
+        for (std::size_t at = 0; at < slides; ++at) {
+            const auto rows = pptx::rows_on_slide(part.table, at, slides);
+            const std::string place = " (" + in_(words::n_of_m, in_.number(at + 1), in_.number(slides)) + ")";
+            std::string all = texts(slides > 1 ? part.title + place : part.title, {}, "") + shapes +
+                frame(part.title, table(part.table, rows, type), 11 + type.row_mm * std::ssize(rows),
+                    rest.y - slide_content.y);
+            add(all.append(footnote), content_links());
         }
     }
 
@@ -168,6 +214,28 @@ public:
     }
 
 private:
+    // Side by side and in one size, the first where reading begins.
+    std::string figure_panels(
+        std::int64_t first_id, std::span<const strategy_cell> figures, const pptx::box& in, int points) const {
+        constexpr std::int64_t gap = 4, label_height = 14;
+        const std::int64_t count = std::ssize(figures), width = (in.width + gap) / count - gap;
+        int label_points = 16;
+        for (const strategy_cell& one : figures) {
+            points = pptx::fitting_points({one.text}, {0, 0, width - 2, in.height - label_height}, points);
+            label_points = pptx::fitting_points({one.beneath}, {0, 0, width, label_height + 1}, label_points);
+        }
+        std::string xml;
+        for (std::int64_t i = 0; const strategy_cell& one : figures) {
+            xml += panel(first_id + i, "Figure",
+                {in.x + (is_rtl_ ? count - 1 - i : i) * (width + gap), in.y, width, in.height},
+                paragraph(one.beneath, size_of(label_points), "55606B") +
+                    paragraph(one.text, size_of(points) + R"( b="1")", accent_),
+                "ctr");
+            ++i;
+        }
+        return xml;
+    }
+
     // All cards of a vote have one size. They are spread evenly over as few slides as will hold them.
     void add_cards(const std::string& heading, std::span<const std::string> cards, const std::string& note) {
         constexpr std::int64_t gap = 4, on_slide_max = 12;
@@ -276,7 +344,7 @@ private:
     }
 
     std::string paragraph(const std::string& text, const std::string& attributes = "", const std::string& colour = "",
-        bool has_bullet = false) const {
+        bool has_bullet = false, bool is_amount = false) const {
         const bool is_sentence = text.find("\u2068") != std::string::npos;
         const bool rtl = !in_.has_wording_in_other_direction() || !own_direction(text) ? is_rtl_
             : is_sentence                                                              ? in_.is_wording_right_to_left()
@@ -284,8 +352,8 @@ private:
         const std::string_view ending = has_bullet
             ? R"( marL="400000" indent="-400000"><a:spcBef><a:spcPts val="2000"/></a:spcBef><a:buChar char="•"/></a:pPr>)"
             : "/>";
-        return fmt::format(R"(<a:p><a:pPr algn="{}" rtl="{:d}"{}{}</a:p>)", is_rtl_ ? 'r' : 'l', rtl, ending,
-            run(ooxml::embedded_text(text, rtl), attributes, colour));
+        return fmt::format(R"(<a:p><a:pPr algn="{}" rtl="{:d}"{}{}</a:p>)", is_rtl_ || is_amount ? 'r' : 'l', rtl,
+            ending, run(ooxml::embedded_text(text, rtl), attributes, colour));
     }
 
     // `xml` is escaped text.
@@ -321,11 +389,11 @@ private:
         return note.empty() ? xml : xml + note_shape(note);
     }
 
-    std::string note_shape(const std::string& note) const {
+    std::string note_shape(const std::string& note, const pptx::box& place = slide_note) const {
         return fmt::format(
             R"(<p:sp><p:nvSpPr><p:cNvPr id="4" name="Note"/><p:cNvSpPr txBox="1"/><p:nvPr/></p:nvSpPr><p:spPr><a:xfrm>{place}</a:xfrm>)"
             R"(<a:prstGeom prst="rect"><a:avLst/></a:prstGeom></p:spPr><p:txBody><a:bodyPr wrap="square"/>{text}</p:txBody></p:sp>)",
-            "place"_a = pptx::placed(slide_note), "text"_a = paragraph(note, R"( sz="1200")"));
+            "place"_a = pptx::placed(place), "text"_a = paragraph(note, R"( sz="1200")"));
     }
 
     std::string quadrant(std::int64_t id, const category_board::field& field, const pptx::box& place) const {
@@ -359,39 +427,73 @@ private:
             "graphic"_a = graphic);
     }
 
-    std::string cell_lines(const std::string& text, const std::string& attributes) const {
+    std::string cell_lines(const std::string& text, const std::string& attributes, bool is_amount) const {
+        if (text.empty()) return "<a:p><a:endParaRPr" + attributes + "/></a:p>";
         std::string xml;
         for (std::size_t start = 0, end = 0; end != std::string::npos; start = end + 1) {
             end = text.find('\n', start);
-            xml += paragraph(text.substr(start, end - start), attributes);
+            xml += paragraph(text.substr(start, end - start), attributes, "", false, is_amount);
         }
         return xml;
     }
 
-    std::string cell(const strategy_cell& of, int points, bool is_head) const {
-        const std::string format = size_of(points) + (is_head ? R"( b="1")" : "") + (of.missing ? R"( i="1")" : "") +
-            (of.struck ? R"( strike="sngStrike")" : "");
+    struct cell_format {
+        int points;
+        bool is_head, is_amount;
+        bool is_gantt;
+        std::string span;  // attributes that merge it with its neighbours
+    };
+
+    // In a Gantt table, thick white lines keep the bars apart.
+    std::string cell(const strategy_cell& of, const cell_format& format) const {
+        const std::string letters = size_of(format.points) + (format.is_head || of.is_strong ? R"( b="1")" : "") +
+            (of.missing ? R"( i="1")" : "") + (of.struck ? R"( strike="sngStrike")" : "");
+        const std::string_view lines = format.is_gantt
+            ? R"(<a:lnT w="101600"><a:solidFill><a:schemeClr val="bg1"/></a:solidFill></a:lnT>)"
+              R"(<a:lnB w="101600"><a:solidFill><a:schemeClr val="bg1"/></a:solidFill></a:lnB>)"
+            : R"(<a:lnT><a:noFill/></a:lnT><a:lnB w="9525"><a:solidFill><a:srgbClr val="D8D2C6"/></a:solidFill></a:lnB>)";
+        const char* fill = format.is_head || format.is_gantt ? "bg2" : "bg1";
         return fmt::format(
-            R"(<a:tc><a:txBody><a:bodyPr/>{text}</a:txBody><a:tcPr anchor="ctr"><a:lnL><a:noFill/></a:lnL><a:lnR><a:noFill/></a:lnR>)"
-            R"(<a:lnT><a:noFill/></a:lnT><a:lnB w="9525"><a:solidFill><a:srgbClr val="D8D2C6"/></a:solidFill></a:lnB>{fill}</a:tcPr></a:tc>)",
-            "text"_a =
-                cell_lines(of.text, format) + (of.beneath.empty() ? "" : cell_lines(of.beneath, R"( sz="1200")")),
-            "fill"_a = fmt::format(R"(<a:solidFill><a:schemeClr val="{}"/></a:solidFill>)", is_head ? "bg2" : "bg1"));
+            R"(<a:tc{span}><a:txBody><a:bodyPr/>{text}</a:txBody><a:tcPr anchor="ctr"><a:lnL><a:noFill/></a:lnL><a:lnR><a:noFill/></a:lnR>)"
+            R"({lines}<a:solidFill><a:schemeClr val="{fill}"/></a:solidFill></a:tcPr></a:tc>)",
+            "text"_a = cell_lines(of.text, letters, format.is_amount) +
+                (of.beneath.empty() ? "" : cell_lines(of.beneath, R"( sz="1200")", format.is_amount)),
+            "span"_a = format.span, "lines"_a = lines, "fill"_a = format.is_gantt && of.tint > 0 ? "accent1" : fill);
+    }
+
+    static bool has_amounts(const strategy_table& of, std::size_t column) {
+        return column + of.amount_columns >= of.widths.size();
+    }
+
+    // A year's heading covers its quarters.
+    std::string head_cells(const strategy_table& of, int points) const {
+        const bool is_gantt = of.layout == table_layout::gantt;
+        std::string xml;
+        for (std::size_t i = 0, end = 0; i < of.heads.size(); i = end) {
+            std::string merged;
+            for (end = i + 1; is_gantt && end < of.heads.size() && of.heads[end].empty(); ++end)
+                merged += cell({}, {points, true, false, true, R"( hMerge="1")"});
+            const std::string span = merged.empty() ? "" : fmt::format(R"( gridSpan="{}")", end - i);
+            xml.insert(is_rtl_ ? 0 : xml.size(),
+                cell({of.heads[i], ""}, {points, true, has_amounts(of, i), is_gantt, span}) + merged);
+        }
+        return xml;
     }
 
     // LibreOffice ignores a table's direction, so the columns are written in their visual order.
-    std::string table(const strategy_table& of, std::span<const std::vector<strategy_cell>> rows) const {
+    std::string table(
+        const strategy_table& of, std::span<const std::vector<strategy_cell>> rows, pptx::table_type type) const {
         const auto column = [&](std::size_t i) { return is_rtl_ ? of.widths.size() - 1 - i : i; };
-        const int points = pptx::table_points(of);
-        std::string grid, xml = R"(<a:tr h="396000">)";
-        for (std::size_t i = 0; i < of.widths.size(); ++i) {
+        std::string grid, xml = R"(<a:tr h="396000">)" + head_cells(of, type.points);
+        for (std::size_t i = 0; i < of.widths.size(); ++i)
             grid += "<a:gridCol w=\"" +
                 std::to_string(slide_content.width * ooxml::emu_per_mm * of.widths[column(i)] / 100) + "\"/>";
-            xml += cell({of.heads[column(i)], ""}, points, true);
-        }
         for (const auto& row : rows) {
-            xml += R"(</a:tr><a:tr h="648000">)";
-            for (std::size_t i = 0; i < row.size(); ++i) xml += cell(row[column(i)], points, false);
+            const bool is_total = of.layout == table_layout::list_with_total && &row == &of.rows.back();
+            xml += fmt::format(R"(</a:tr><a:tr h="{}">)", type.row_mm * ooxml::emu_per_mm);
+            for (std::size_t i = 0; i < row.size(); ++i)
+                xml += cell(row[column(i)],
+                    {type.points, is_total, has_amounts(of, column(i)), of.layout == table_layout::gantt, ""});
         }
         return R"(<a:graphic><a:graphicData uri="http://schemas.openxmlformats.org/drawingml/2006/table"><a:tbl>)"
                R"(<a:tblPr firstRow="1"/><a:tblGrid>)" +
@@ -449,15 +551,22 @@ private:
     std::size_t slides_ = 0, charts_ = 0;
 };
 
-}  // namespace
-
-ooxml::package results_presentation(const voice& in, const minutes& told) {
-    const content::slide_outline outline = content::slide_outline_of(in, told);
+ooxml::package presentation_of(const voice& in, const content::slide_outline& outline) {
     slide_writer slides(in, outline.cover);
     slides.add_title();
     for (const content::outline_slide& slide : outline.slides)
         std::visit([&](const auto& one) { slides.add_slide(one); }, slide);
     return std::move(slides).finish();
+}
+
+}  // namespace
+
+ooxml::package results_presentation(const voice& in, const minutes& told) {
+    return presentation_of(in, content::slide_outline_of(in, told));
+}
+
+ooxml::package strategy_presentation(const voice& in, const minutes& told) {
+    return presentation_of(in, content::strategy_outline_of(in, told));
 }
 
 }  // namespace sawt::exporting

@@ -10,4 +10,7 @@ namespace sawt::exporting {
 
 ooxml::package results_presentation(const voice& in, const minutes& told);
 
+// About ten slides on the strategy alone.
+ooxml::package strategy_presentation(const voice& in, const minutes& told);
+
 }  // namespace sawt::exporting

@@ -8,34 +8,56 @@
 
 namespace sawt::exporting::pptx {
 
-namespace {
-
-double cell_text_height_mm(const std::string& text, int points, double width_mm) {
+double text_height_mm(const std::string& text, int points, double width_mm) {
     constexpr double mm_per_point = 25.4 / 72, character_ems = 0.5, line_ems = 1.2;
     const double em = points * mm_per_point;
     double lines = 0;
     std::istringstream all(text);
-    for (std::string line; std::getline(all, line);)
-        lines += std::ceil(static_cast<double>(width_of(line)) * character_ems * em / width_mm);
+    const double per_line = width_mm / (character_ems * em),
+                 per_wrapped_line = std::max(per_line - 4, per_line / 2);  // words are not divided
+    for (std::string line; std::getline(all, line);) {
+        const auto length = static_cast<double>(width_of(line));
+        lines += 1 + std::ceil(std::max(length - per_line, 0.0) / per_wrapped_line);
+    }
     return lines * line_ems * em;
 }
 
+namespace {
+
 double table_height_mm(
-    const strategy_table& of, std::span<const std::vector<strategy_cell>> rows, int points, const box& in) {
-    constexpr double head_mm = 11, row_mm_min = 18, margins_mm = 2.6;
+    const strategy_table& of, std::span<const std::vector<strategy_cell>> rows, table_type type, const box& in) {
+    constexpr double head_mm = 11, margins_mm = 2.6;
     constexpr int small_points = 12;
+    const auto width_mm = [&](std::size_t column) {
+        return std::max(static_cast<double>(in.width * of.widths[column]) / 100 - 2 * margins_mm, 4.0);
+    };
     double total = head_mm;
+    for (std::size_t i = 0; i < of.heads.size() && of.layout != table_layout::gantt; ++i)
+        total = std::max(total, margins_mm + text_height_mm(of.heads[i], type.points, width_mm(i)));
     for (const auto& row : rows) {
-        double height = row_mm_min;
+        auto height = static_cast<double>(type.row_mm);
         for (std::size_t i = 0; i < row.size(); ++i) {
-            const double width = static_cast<double>(in.width * of.widths[i]) / 100 - 2 * margins_mm;
             height = std::max(height,
-                margins_mm + cell_text_height_mm(row[i].text, points, width) +
-                    cell_text_height_mm(row[i].beneath, small_points, width));
+                margins_mm + text_height_mm(row[i].text, type.points, width_mm(i)) +
+                    text_height_mm(row[i].beneath, small_points, width_mm(i)));
         }
         total += height;
     }
     return total;
+}
+
+bool fits_on_slides(const strategy_table& of, table_type type, const box& in, std::size_t slides) {
+    for (std::size_t slide = 0; slide < slides; ++slide)
+        if (table_height_mm(of, rows_on_slide(of, slide, slides), type, in) > static_cast<double>(in.height))
+            return false;
+    return true;
+}
+
+std::size_t fewest_slides(const strategy_table& of, table_type type, const box& in, std::size_t rows_max) {
+    for (std::size_t most = rows_max; most > 1; --most)
+        if (const std::size_t slides = (of.rows.size() + most - 1) / most; fits_on_slides(of, type, in, slides))
+            return slides;
+    return of.rows.size();
 }
 
 }  // namespace
@@ -49,14 +71,18 @@ int table_points(const strategy_table& of) {
 std::size_t slides_for_table(const strategy_table& of, const box& in) {
     constexpr std::size_t rows_max = 6;
     const int points = table_points(of);
-    for (std::size_t most = rows_max; most > 1; --most) {
-        const std::size_t slides = (of.rows.size() + most - 1) / most;
-        bool fits = true;
-        for (std::size_t slide = 0; slide < slides && fits; ++slide)
-            fits = table_height_mm(of, rows_on_slide(of, slide, slides), points, in) <= static_cast<double>(in.height);
-        if (fits) return slides;
-    }
-    return of.rows.size();
+    return fewest_slides(of, {points}, in, rows_max);
+}
+
+fitted_table fit_table(const strategy_table& of, const box& in) {
+    constexpr std::size_t rows_max = 16, wide_columns_max = 5;
+    const int points = of.layout == table_layout::list && of.widths.size() > wide_columns_max ? 14 : 16;
+    fitted_table best{{}, of.rows.size() + 2};
+    for (const table_type type : {table_type{points, 16}, table_type{points, 12}, table_type{14, 9}})
+        if (const std::size_t slides = fewest_slides(of, type, in, rows_max);
+            slides < best.slides || !fits_on_slides(of, best.type, in, best.slides))
+            best = {type, std::max<std::size_t>(slides, 1)};
+    return best;
 }
 
 std::span<const std::vector<strategy_cell>> rows_on_slide(

@@ -8,6 +8,21 @@
 
 namespace sawt::exporting::pptx {
 
+double text_height_mm(const std::string& text, int points, double width_mm);
+
+struct table_type {
+    int points = 16;
+    std::int64_t row_mm = 18;  // at least
+};
+
+struct fitted_table {
+    table_type type;
+    std::size_t slides = 1;
+};
+
+// The largest type in which it needs as few slides as in the smallest that a room can read.
+fitted_table fit_table(const strategy_table& of, const box& in);
+
 int table_points(const strategy_table& of);
 
 // The fewest on which its rows fit in the box, with at most six on each. A row is never divided.

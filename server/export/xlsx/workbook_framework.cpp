@@ -90,7 +90,8 @@ void workbook::inside::write_funding(const strategy_plan& plan) {
             text(on, ++row, 0, project->number);
             text(on, row, 1, project->what, wrapped);
             text(on, row, 2, one.name, wrapped);
-            text(on, row, 3, in(one.is_committed ? words::funding_committed : words::funding_requested));
+            const exporting::word status = one.is_committed ? words::funding_committed : words::funding_requested;
+            text(on, row, 3, in(project->is_active() ? status : words::report_dropped));
             value(on, row, 4, one.amount);
             text(on, row, 5, plan.money);
         }

@@ -186,7 +186,7 @@ void workbook::inside::write_plan() {
                      one.cost ? cost_text(in, *one.cost, plan.money) : std::string{}, one.sign})
                 text(on, row, column++, without_directions(answer), wrapped);
             if (one.votes > 0) value(on, row, column, one.votes);
-            if (one.is_chosen) text(on, row, static_cast<lxw_col_t>(column + 1), "✓");
+            if (one.is_chosen || one.selected_by) text(on, row, static_cast<lxw_col_t>(column + 1), "✓");
             text(on, row, change_column, project_changes_text(in, one, plan.money), wrapped);
             if (is_followed(plan, one)) write_progress(on, row, static_cast<lxw_col_t>(column + 2), one);
         }

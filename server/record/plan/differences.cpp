@@ -165,6 +165,22 @@ private:
         return decision != nullptr && decision->entry > since_ ? decision : nullptr;
     }
 
+    // The review voted on the cost and deadline of its day. Later ones are the organisers' changes.
+    void add_from_review(const plan_project& project, const review_decision& decision) {
+        const register_row& row = subject_in(all_, project.subject).own;
+        const register_reader then{decision.entry, decision.date, at_.utc_offset};
+        plan_figure cost{project.cost}, deadline{.date = project.by};
+        if (then.find(row, property::cost) != at_.find(row, property::cost)) {
+            const auto amount = then.get<rational>(row, property::cost);
+            cost = amount ? money_figure(amount) : plan_figure{project.room_cost};
+        }
+        if (then.find(row, property::by) != at_.find(row, property::by))
+            deadline.date = then.get<std::string>(row, property::by).value_or(project.room_by);
+        add(kind::project_added, {}, cost, {plan_cause{decision.entry, decision.date, "", decision}}).is_by_room = true;
+        add_if_changed(kind::cost, cost, {project.cost}, {property::cost});
+        add_if_changed(kind::deadline, deadline, {.date = project.by}, {property::by});
+    }
+
     void compare_membership(const plan_project& before, const plan_project& after) {
         const bool joins = after.is_active();
         const bool is_selected = !after.is_taken_up && !after.selected_by && after.origin != project_origin::organisers;
@@ -172,6 +188,7 @@ private:
             joins ? is_selected && (!before.is_planned || before.is_dropped_by_room) : after.is_dropped_by_room;
         std::vector<plan_cause> why;
         if (const review_decision* decision = deciding_review(after); decision != nullptr && !is_by_room) {
+            if (joins) return add_from_review(after, *decision);
             is_by_room = true;
             why.push_back({decision->entry, decision->date, "", *decision});
         }

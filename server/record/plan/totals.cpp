@@ -63,7 +63,7 @@ funding_status funding_of(const strategy_plan& plan) {
     planning::for_each_project(plan, [&](const plan_project& project) {
         if (!project.is_planned) return;
         const funding_status one = funding_of(project);
-        total.committed += one.committed;
+        (project.is_active() ? total.committed : total.committed_to_dropped) += one.committed;
         total.requested += one.requested;
         total.surplus += one.surplus;
         total.unrequested += one.unrequested;

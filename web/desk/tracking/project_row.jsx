@@ -1,7 +1,7 @@
 // One project in the table.
 
 import { costText, dateText } from '../../shared/answers.js';
-import { isAddedByOrganisers, latestNews, revisedValues } from '../../shared/project_progress.js';
+import { isAddedByOrganisers, isFromReview, latestNews, revisedValues } from '../../shared/project_progress.js';
 import { Button } from '../components/button.jsx';
 import { useI18n } from '../components/context.js';
 import { Chip, UserText } from '../components/text.jsx';
@@ -39,6 +39,7 @@ export function ProjectRow({ row, origin, update }) {
             {workshop.sample && <Chip class="chip-sample" text={t('sample')} />}
             {update && project.unrevealed && <Chip text={t('projects_unrevealed')} />}
           </span>
+          {isFromReview(project) && <span class="small soft">{t('projects_by_review')}</span>}
           {is_added && <span class="small soft">{t('projects_added')}</span>}
           {changed && <span class="small soft">{`${t('projects_changed')} (${changed})`}</span>}
         </th>

@@ -9,7 +9,7 @@ import { matcherFor } from '../start/search.js';
 /** @typedef {{code: string, money?: string, current_cost?: Cost, approved_cost?: Cost, spent?: number}} Amounts */
 /** @typedef {'what' | 'lead' | 'step' | 'objective'} TextName */
 /**
- * @typedef {Pick<PlanProject, 'item' | 'id' | 'number' | 'by' | 'adopted_by' | 'cost' | 'funding' | 'subject' | 'origin' | 'taken_up' | 'changed' | 'approved'> & Partial<Record<TextName, string>> & {
+ * @typedef {Pick<PlanProject, 'item' | 'id' | 'number' | 'by' | 'adopted_by' | 'cost' | 'funding' | 'subject' | 'origin' | 'taken_up' | 'by_review' | 'changed' | 'approved'> & Partial<Record<TextName, string>> & {
  *   round: number,
  *   status: NonNullable<PlanProject['status']>,
  *   timeline: NonNullable<PlanProject['timeline']>,

@@ -2,7 +2,7 @@
 
 import { fileNameOf } from '../../shared/file_name.js';
 import { toNumber } from '../../shared/numbers.js';
-import { isAddedByOrganisers, latestNews, localDay } from '../../shared/project_progress.js';
+import { isAddedByOrganisers, isFromReview, latestNews, localDay } from '../../shared/project_progress.js';
 import { saveFile } from '../../shared/save_file.js';
 import { statusText } from '../projects/progress.js';
 import { nameOfWorkspaceId } from '../workspaces/names.js';
@@ -48,6 +48,7 @@ export async function downloadWorkbook(i18n, rows, workspaces) {
     ['projects_approved_to', 13, ({ project }) => amount(project.approved?.cost?.upto)],
     ['projects_added', 22, ({ project }) => text(isAddedByOrganisers(project) && t('projects_added'))],
     ['projects_changed', 22, ({ project }) => text(project.changed?.map((name) => t(`plan_${name}`)).join(' · '))],
+    ['projects_by_review', 22, ({ project }) => text(isFromReview(project) && t('projects_by_review'))],
   ];
   if (workspaces.some(({ name }) => name))
     columns.unshift(['workspace', 22, ({ workshop }) => text(nameOfWorkspaceId(i18n, workspaces, workshop.workspace))]);

@@ -2,7 +2,13 @@
 
 import { costText, dateText } from '../../shared/answers.js';
 import { inDigits } from '../../shared/numbers.js';
-import { isAddedByOrganisers, isOverdue, latestNews, revisedValues } from '../../shared/project_progress.js';
+import {
+  isAddedByOrganisers,
+  isFromReview,
+  isOverdue,
+  latestNews,
+  revisedValues,
+} from '../../shared/project_progress.js';
 import { UserText } from '../components/user_text.jsx';
 import { useProjector } from '../context.js';
 import { Answers } from './answers.jsx';
@@ -49,6 +55,7 @@ function Changes({ project, money }) {
     approved = [by && dateText(i18n, by), cost && costText(i18n, cost, money)].filter(Boolean).join(' · '),
     changed = (project.changed ?? []).map((name) => i18n.t(`plan_${name}`)).join(' · '),
     notes = [
+      isFromReview(project) && i18n.t('plan_by_review'),
       isAddedByOrganisers(project) && i18n.t('plan_organisers_added'),
       changed && `${i18n.t('plan_organisers_changed')} (${changed})`,
       approved && i18n.t('plan_approved_value', { value: approved }),

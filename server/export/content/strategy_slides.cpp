@@ -1,0 +1,181 @@
+// What the slides of the strategy show.
+#include "server/export/content/slide_outline.hpp"
+
+#include "server/export/content/indicator_text.hpp"
+#include "server/export/content/notice_text.hpp"
+#include "server/export/content/objective_text.hpp"
+#include "server/export/content/partner_requests.hpp"
+#include "server/export/content/plan_changes.hpp"
+#include "server/export/content/sheet_text.hpp"
+#include "server/export/content/strategy_content.hpp"
+#include "server/export/content/strategy_parts.hpp"
+#include "server/export/html.hpp"
+#include "server/export/text_length.hpp"
+#include "server/export/words.hpp"
+
+#include <algorithm>
+
+namespace sawt::exporting::content {
+
+namespace {
+
+// The Word file has the whole text.
+std::string opening_paragraph(const std::string& text) {
+    constexpr std::size_t length_max = 330;
+    std::string opening;
+    for (const strategy_part& part : prose_parts("", 2, text)) {
+        if (!opening.empty()) break;
+        opening = part.paragraphs.size() > 1
+            ? part.paragraphs.front()
+            : joined_nonempty({joined(part.paragraphs, ""), joined(part.points, " · ")}, " ");
+    }
+    return shortened(std::move(opening), length_max);
+}
+
+void add_target_figures(const voice& in, const plan_details& of, strategy_slide& to) {
+    constexpr std::size_t figures_max = 3;
+    for (const plan_indicator& one : of.indicators)
+        if (std::string target = target_text(in, one); !target.empty())
+            to.figures.push_back({std::move(target), one.name});
+    if (to.figures.size() <= figures_max) return;
+    to.part.notes.push_back(in(
+        words::pair, in(words::indicators), in(words::n_of_m, in.number(figures_max), in.number(to.figures.size()))));
+    to.figures.resize(figures_max);
+}
+
+strategy_slide vision_slide(const voice& in, const strategy_plan& plan) {
+    strategy_slide slide{{std::string(in(words::vision)), {}, {}, {}}};
+    slide.part.callout = vision_cell(in, plan);
+    if (slide.part.callout.text.empty()) slide.part.title = in(words::background);
+    slide.part.paragraphs = {
+        opening_paragraph(plan.added.goal.description.empty() ? plan.added.background : plan.added.goal.description)};
+    add_target_figures(in, plan.added.goal, slide);
+    return slide;
+}
+
+strategy_slide decision_slide(const voice& in, const minutes& told, const strategy_plan& plan) {
+    strategy_slide slide{how_decided_part(in, told.strategy, plan)};
+    slide.part.paragraphs = {joined(slide.part.paragraphs, " ")};
+    slide.part.table = adopted_priorities(in, plan).table;
+    slide.part.table.widths = {5, 41, 54};
+    if (plan.objectives.empty()) slide.part.paragraphs.emplace_back(in(words::plan_no_objectives));
+    for (const plan_notices& vote : plan.notices)
+        for (const std::string& text : notice_texts(in, vote.notices, notice_prominence::beside))
+            slide.part.notes.push_back(in(words::pair, quoted_name(in, in.text(vote.title)), text));
+    return slide;
+}
+
+strategy_slide objective_slide(
+    const voice& in, const strategy_plan& plan, const plan_objective& of, std::uint64_t number) {
+    strategy_slide slide{table_part(in, words::document_objective,
+        {words::number_sign, words::plan_project, words::plan_lead, words::plan_by, words::plan_cost},
+        {6, 35, 21, 17, 21})};
+    strategy_part& part = slide.part;
+    part.title = in(words::pair, in(words::framework_outcome, in.number(number)), isolated(in.text(of.text)));
+    part.paragraphs = {opening_paragraph(of.details.description)};
+    part.notes = {of.is_dropped_by_room ? std::string(in(words::change_deselected))
+                                        : joined_nonempty({vote_sentence(in, of), tie_sentence(in, of)}, " ")};
+    add_target_figures(in, of.details, slide);
+    for (const plan_project& one : of.projects) {
+        if (!one.is_planned) continue;
+        const std::string cost = one.is_active() ? or_dash(known_cost_text(in, one.cost, plan.money))
+                                                 : std::string(in(words::report_dropped));
+        part.table.rows.push_back({number_cell(in, one),
+            with_note(plain_cell(one.what),
+                joined_nonempty({kept_against_review_note(in, plan, one), origin_note(in, one)}, " · ")),
+            plain_cell(or_dash(one.lead)), with_note(plain_cell(or_dash(due_text(in, one.by))), deadline_note(in, one)),
+            with_note(plain_cell(cost), counted_cost_note(in, one, plan.money))});
+    }
+    if (part.table.rows.empty() && plan.expects_projects) part.paragraphs.emplace_back(in(words::plan_none_proposed));
+    return slide;
+}
+
+// The objectives' slides have the leads and deadlines, so the titles and bars take their columns.
+strategy_slide timeline_slide(const voice& in, const strategy_plan& plan) {
+    strategy_slide slide{work_plan_part(in, plan, true)};
+    strategy_table& table = slide.part.table;
+    if (table.rows.empty()) return slide;
+    slide.part.notes.swap(slide.part.paragraphs);
+    const auto drop_columns = [](auto& row) { row.erase(row.begin() + 2, row.begin() + 4); };
+    drop_columns(table.heads);
+    std::ranges::for_each(table.rows, drop_columns);
+    const int periods = static_cast<int>(table.heads.size()) - 2, width = 52 / periods;
+    table.widths = {6, 94 - width * periods};
+    table.widths.resize(table.heads.size(), width);
+    return slide;
+}
+
+// The numbers alone if the titles would be too many to read.
+strategy_cell requested_projects(
+    const voice& in, const partner_request& request, const std::vector<partner_request>& all) {
+    constexpr std::size_t titles_max = 6;
+    std::size_t count = 0;
+    for (const partner_request& one : all) count += one.projects.size();
+    const bool has_titles = count <= titles_max;
+    std::vector<std::string> labels;
+    labels.reserve(request.projects.size());
+    for (const plan_project* one : request.projects)
+        labels.push_back(has_titles ? numbered_title(in, *one) : in.digits(one->number));
+    return plain_cell(joined(labels, has_titles ? "\n" : in(words::and_)));
+}
+
+// If nobody is asked for money, it lists the partners whose help is needed.
+strategy_slide request_slide(const voice& in, const strategy_plan& plan) {
+    strategy_slide slide{table_part(in, words::funding_request,
+        {words::plan_with, words::objective_projects, words::funding_requested}, {30, 50, 20})};
+    strategy_table& table = slide.part.table;
+    if (const auto& cost = plan.totals.cost)
+        slide.figures.push_back({cost_text(in, *cost, plan.money), std::string(in(words::plan_cost))});
+    if (plan.totals.uncosted > 0 || !approved_total_note(in, plan, "").empty())
+        slide.part.notes.push_back(total_text(in, plan));
+    if (has_funding(plan)) {
+        const funding_status& funding = plan.totals.funding;
+        slide.figures.push_back(
+            {money_text(in, funding.committed, plan.money), std::string(in(words::funding_committed))});
+        slide.figures.push_back(
+            {still_needed_text(in, funding.needed, plan.money), std::string(in(words::funding_needed))});
+        if (funding.requested > 0) slide.part.notes.push_back(unrequested_sentence(in, plan));
+        if (funding.surplus > 0) slide.part.notes.emplace_back(in(words::funding_surplus_is));
+    }
+    const std::vector<partner_request> money = money_requests(in, plan), help = help_requests(in, plan);
+    for (const partner_request& one : money) {
+        table.rows.push_back({plain_cell(one.partner), requested_projects(in, one, money),
+            plain_cell(money_text(in, one.amount, plan.money))});
+        table.rows.back().front().is_strong = table.rows.back().back().is_strong = true;
+    }
+    if (!table.rows.empty()) return slide;
+    table.heads.pop_back();
+    table.widths = {40, 60};
+    for (const partner_request& one : help)
+        table.rows.push_back({plain_cell(one.partner), requested_projects(in, one, help)});
+    return slide;
+}
+
+}  // namespace
+
+slide_outline strategy_outline_of(const voice& in, const minutes& told) {
+    const strategy_plan plan = plan_in_language(in, told.strategy);
+    slide_outline outline{slide_cover(in, told)};
+    // The attendance has a slide, so its line on the cover says what this is.
+    outline.cover.people = joined_nonempty(
+        {std::string(in(words::document_strategy)), period_text(in, plan.added.start, plan.added.end)}, " · ");
+    const auto add = [&](strategy_slide slide, bool is_required = false) {
+        strategy_part& part = slide.part;
+        std::erase(part.paragraphs, "");
+        std::erase(part.notes, "");
+        if (is_required || !part.callout.text.empty() || !part.paragraphs.empty() || !slide.figures.empty() ||
+            !part.table.rows.empty())
+            outline.slides.emplace_back(std::move(slide));
+    };
+    add(vision_slide(in, plan));
+    add(decision_slide(in, told, plan));
+    for (std::size_t at = 0; at < plan.objectives.size(); ++at)
+        if (plan.objectives[at].annulled.empty()) add(objective_slide(in, plan, plan.objectives[at], at + 1), true);
+    if (strategy_part part = revisions_part(in, plan); !part.table.rows.empty()) add({std::move(part)});
+    add(timeline_slide(in, plan));
+    add({budget_part(in, plan, budget_rows::objectives)});
+    add(request_slide(in, plan));
+    return outline;
+}
+
+}  // namespace sawt::exporting::content
