@@ -47,6 +47,11 @@ async function assertDownloadsProjects(director) {
   const workbook = [...unzipped(await readFile(await download.path())).values()].join('');
   for (const text of ['=وصل الجهاز &lt;b&gt;', '<v>12500</v>', 'Stone day']) assert.ok(workbook.includes(text), text);
   assert.doesNotMatch(workbook, /<f>/);
+  const [report] = await Promise.all([
+    director.page.raw.waitForEvent('download'),
+    director.click('[data-act="download-joint-report"]'),
+  ]);
+  assert.match(String(unzipped(await readFile(await report.path())).get('word/document.xml')), /Stone day/);
 }
 
 inEachEngine('a programme office', (place) => {

@@ -19,11 +19,17 @@ const names = (text) => text.trim().split(/,\s+/);
  * admits the same roles of another workspace, and answers with what is theirs.
  */
 const DECLARED = [
-  [READERS, names('GET /api/workshops, GET /api/projects, GET projects, GET revealed, GET strategy, GET register')],
+  [
+    READERS,
+    names(
+      'GET /api/workshops, GET /api/projects, GET /api/projects.docx, GET projects, GET revealed, GET strategy, GET register',
+    ),
+  ],
   [
     ['manager'],
     names(`POST /api/workshops, POST /api/import/upload, POST /api/import/apply, POST /api/import/cancel, POST delete, POST file,
-      POST details, POST projects, POST strategy, POST register, GET watch-links, POST watch-links, POST watch-links/revoke`),
+      POST details, POST projects, POST strategy, POST register, GET decisions, POST decisions,
+      GET watch-links, POST watch-links, POST watch-links/revoke`),
   ],
   [['watcher'], ['GET /api/watch/*']],
   // For the admin key alone.

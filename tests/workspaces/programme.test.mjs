@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { wordText } from '../documents/office_text.mjs';
 import { StrategyDay } from '../plan/strategy_day.mjs';
 import { poll } from '../support/agenda.mjs';
 import { connect, Facilitator } from '../support/client.mjs';
@@ -113,7 +114,7 @@ test('a deadline that is moved stays in the adopted plan, and one that is correc
     base = (await desk.act('project', { item: 'groups', option: '1-1', base, set })).entry;
     const [{ by, adopted_by }] = (await readJson(workshop, 'projects')).workshops[0].projects,
       adopted = await (await request(ready, `/plan/${workshop.code}?lang=en&as=adopted`)).text();
-    return [by, adopted_by, ...new Set(adopted.match(/[A-Z][a-z]+ 203\d/g))];
+    return [by, adopted_by, ...new Set(adopted.match(/(?<!In the workshop: )[A-Z][a-z]+ 203\d/g))];
   }
   assert.deepEqual(await deadlinesAfter({ by: '2031-11' }), ['2031-11', undefined, 'November 2031']);
   assert.deepEqual(await deadlinesAfter({ by: '2032-04', status: 'in-progress' }), [
@@ -199,4 +200,35 @@ test('only the watch page may be framed by another site', async (t) => {
   assert.equal(await ancestors(`/watch/${token}`), undefined);
   for (const path of ['/desk', `/workspace/${id}`, ...['/', '/stage/', '/desk/'].map((page) => page + workshop.code)])
     assert.match(await ancestors(path), /^'(none|self)'$/, path);
+});
+
+test('the joint report has the plans that its reader may see, and adds nothing up', async (t) => {
+  const { ready } = await emptyServer(t),
+    [leather, stone] = [await addWorkspace(ready, 'Leather'), await addWorkspace(ready, 'Stone')],
+    held = ({ manager }, title, cost, more) =>
+      heldWorkshop(using(ready, manager), title, {
+        projects: [[{ what: `Work on ${title}`, by: '2020-01', cost }]],
+        ...more,
+      }),
+    { code } = await held(leather, 'Shoes', '11000');
+  await held(leather, 'Bags', '22000', { reveal: false });
+  await held(stone, 'Marble', '44000', { money: 'ILS' });
+  await holdClusterDay({
+    listen: ready.listen,
+    ...(await api(ready, 'workshops', { copy: code, id: 'trial', rehearsal: true })),
+  });
+  const get = (as, workspace = '') => admin(as, `projects.docx?lang=en&workspace=${workspace}`),
+    text = async (...wanted) =>
+      wordText(Buffer.from(await (await get(...wanted)).arrayBuffer())).replace(/\p{Cf}/gu, ''),
+    costs = (report) =>
+      [...report.matchAll(/^\| \d\. (\S+).*\| (.*) \|$/gm)].map(([, name, cost]) => `${name} ${cost}`).sort(),
+    whole = await text(ready),
+    viewed = await text(using(ready, leather.viewer));
+  assert.deepEqual(costs(whole), ['Bags 22,000 EUR', 'Marble 44,000 ILS', 'Shoes 11,000 EUR']);
+  assert.doesNotMatch(whole, /33,000|77,000/);
+  assert.match(whole, /Work on Bags\nOverdue/);
+  assert.deepEqual(costs(await text(ready, stone.id)), ['Marble 44,000 ILS']);
+  assert.deepEqual(costs(viewed), ['Bags –', 'Shoes 11,000 EUR']);
+  assert.doesNotMatch(viewed, /Marble|Work on Bags|22,000/);
+  assert.equal((await get(using(ready, leather.manager), stone.id)).status, 403);
 });

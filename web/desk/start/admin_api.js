@@ -13,7 +13,7 @@ import { fetchWith, linkPrefix, unveiled } from '../../shared/shown_key.js';
 /** @typedef {{id: string, role: 'manager' | 'viewer', workspace?: string, label: string, created: number, url?: string, revoked?: true}} AccessLink */
 /** @typedef {{code: string, keys: Record<string, string>}} Access */
 /** @typedef {{state: 'draft' | 'running' | 'held', held?: number, participants: number}} Activity */
-/** @typedef {Access & Activity & {title: T, sample: boolean, archived: boolean, created: number, rehearsal_of?: string, workspace: string, planned?: string, group_work?: true}} Listed a viewer gets no `keys` */
+/** @typedef {Access & Activity & {title: T, sample: boolean, archived: boolean, created: number, rehearsal_of?: string, review_of?: string, workspace: string, planned?: string, group_work?: true}} Listed a viewer gets no `keys` */
 /** @typedef {string | Uint8Array<ArrayBuffer>} Body */
 /** @typedef {ReturnType<typeof createAdminApi>} AdminApi */
 /** @typedef {{workshops: Listed[], workspaces: Workspace[], role: 'admin' | 'manager' | 'viewer', label?: string, desktop_app?: boolean, connection_check?: boolean, online_access?: boolean}} Overview */
@@ -166,6 +166,8 @@ export function createAdminApi(i18n, admin_key) {
     projects: {
       /** @param {string} [code] of one workshop @returns {Promise<import('../tracking/project_rows.js').ProjectList[]>} */
       list: async (code) => (await read(code ? `/workshops/${code}/projects` : '/projects')).workshops,
+      /** @param {string} workspace "" for all */
+      downloadReport: async (workspace) => saveAnswer(await call(admin_key, `/projects.docx${queryOf({ workspace })}`)),
     },
     register: {
       /** @param {string} code @returns {Promise<import('../../shared/register_types.d.ts').Register>} */
@@ -174,6 +176,12 @@ export function createAdminApi(i18n, admin_key) {
       update: (code, command) => callPlan(`/${code}/register`, JSON.stringify(command)),
       /** @param {string} code @param {{base: number, set: Record<string, string>}} command as release 0.6 wrote it */
       updateOlder: (code, command) => callPlan(`/${code}/strategy`, JSON.stringify(command)),
+    },
+    decisions: {
+      /** @param {string} code of a review @returns {Promise<import('../../shared/register_types.d.ts').Decisions>} */
+      list: (code) => callPlan(`/${code}/decisions`),
+      /** @param {string} code of the plan @param {{review: string, subject: string, check: string, accept: boolean, reason?: string}} decision */
+      record: (code, decision) => callPlan(`/${code}/decisions`, JSON.stringify(decision)),
     },
     watchLinks: {
       /** @param {string} code @returns {Promise<import('../access/watch_dialog.jsx').WatchLinks>} */

@@ -13,6 +13,7 @@ import { TableHead } from '../components/table.jsx';
 import { ErrorText, Note, Status } from '../components/text.jsx';
 import { ProgressPanel } from '../plan/progress_panel.jsx';
 import { STATUSES, statusText } from '../projects/progress.js';
+import { JointReportButton } from './joint_report_button.jsx';
 import { ProjectRow } from './project_row.jsx';
 import { amountsOf, filterRows, rowsOf, totalsOf } from './project_rows.js';
 import { Targets } from './targets.jsx';
@@ -124,6 +125,9 @@ export function ProjectsPage({ api, only, workspaces, place, onChooseWorkshop, a
             off={rows.length === 0}
             run={download}
           />
+          {!only && !place.workshop && (
+            <JointReportButton api={api} workspace={place.workspace} onProblem={setProblem} />
+          )}
         </div>
       )}
       <Status
