@@ -1,6 +1,6 @@
 // What the sample's organisers add to its plan. All of it is invented.
 
-const text = (line) => Object.fromEntries(line.split(' | ').map((words, at) => [['ar', 'en', 'fr'][at], words]));
+export const text = (line) => Object.fromEntries(line.split(' | ').map((words, at) => [['ar', 'en', 'fr'][at], words]));
 
 const MEMBERS = text('أعضاء التجمع | Cluster members | Membres du cluster'),
   CHAMBER = text('غرفة التجارة | Chamber of commerce | Chambre de commerce'),
@@ -18,6 +18,7 @@ function contentFrom(year) {
   const objective = (description, measure, risk) => ({ description: text(description), ...measure, risks: text(risk) });
   const project = (month, [name, target, due], ...funding) => ({
     start: `${year}-${month}`,
+    'indicator/0/baseline_date': String(year - 1),
     ...{ 'indicator/0/name': text(name), 'indicator/0/baseline': '0', 'indicator/0/target': String(target) },
     ...{ 'indicator/0/target_date': String(year + due), 'indicator/0/source': REPORTS },
     ...Object.fromEntries(

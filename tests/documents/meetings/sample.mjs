@@ -1,4 +1,4 @@
-// The sample workshop, held in Arabic by its simulated participants and then translated. Its log is built into the program.
+// The sample workshop, held in Arabic by its simulated participants translated, approved and reported on. Its log is built into the program.
 
 import { readFileSync } from 'node:fs';
 
@@ -7,11 +7,17 @@ import { TOPICS } from '../../../web/samples/hebron.js';
 import { REASONS } from '../../../web/samples/hebron_reasons.js';
 import { SAMPLE_PARTICIPANTS, sampleBallot, sampleGroup, topicOf } from '../../../web/desk/sample/story.js';
 import { StrategyDay } from '../../plan/strategy_day.mjs';
+import { Calendar } from '../../support/calendar.mjs';
 import { readJson } from '../../support/http.mjs';
 import { from } from './parts.mjs';
 import { samplePlan } from '../sample_plan.mjs';
+import { recordSampleProgress } from '../sample_progress.mjs';
 
 export const BUILT_IN_LOG = 'server/assets/finished_sample.jsonl';
+export const EDITIONS = { report_1: 'progress.docx?report=1', report_2: 'progress.docx?report=2' };
+
+/** Of the workshop. The year after it must be over, because it has the reports. */
+const YEAR = 2025;
 
 const story = JSON.parse(readFileSync(new URL('../../../server/agendas/hebron-story.json', import.meta.url)));
 const NUMBERS = [...Array(SAMPLE_PARTICIPANTS).keys()];
@@ -36,14 +42,15 @@ export async function hold(t) {
       en: `${story.title.en} (finished)`,
       fr: `${story.title.fr} (terminée)`,
     },
-    day = await StrategyDay.open(t, { ...story, title }, NUMBERS.map(sampleGroup)),
+    calendar = new Calendar(t, `${YEAR}-11-18`),
+    day = await calendar.applyTo(() => StrategyDay.open(t, { ...story, title }, NUMBERS.map(sampleGroup))),
     { desk } = day;
 
   /** @returns the closed vote, with its result */
   async function vote(id, options, reasons) {
     const item = { ...story.items.find((planned) => planned.id === id), ...(options && { options }) };
     if (options) await desk.act('replace', { item: id, what: item });
-    const ballots = NUMBERS.map((number) => sampleBallot(number, { ...item, reasons }, 'ar', new Date().getFullYear()));
+    const ballots = NUMBERS.map((number) => sampleBallot(number, { ...item, reasons }, 'ar', YEAR));
     await day.holds(id, ballots.filter(Boolean));
     return { item, result: (await readJson(day.running, `round?item=${id}&round=1`)).result };
   }
@@ -92,9 +99,11 @@ export async function hold(t) {
   ]);
   await desk.act('agenda', { what: { translations: Object.fromEntries(ideas) } });
   const { objectives } = await readJson(day.running, 'strategy'),
-    added = samplePlan(objectives, new Date().getFullYear() + 1);
+    added = samplePlan(objectives, YEAR + 1);
   await desk.act('plan', { base: 0, set: { ...added.set, 'strategy:published': 'on' } });
   await desk.act('agenda', { what: { translations: added.translations } });
-  await desk.act('archive');
+  day.hall.forEach((voter) => voter.stop());
+  await recordSampleProgress(day, calendar, YEAR + 1);
+  await day.desk.act('archive');
   return day;
 }
