@@ -143,8 +143,8 @@ void api::get_register(const net::request& asked, room_host* host, const answer&
         return done(error(400, "bad-message", asked, "date must be like 2028-03-15"));
     const utc_seconds now = calendar_time();
     const std::int64_t offset = platform::local_offset(now);
-    const plan_query query{day.value_or(""), plan_number_in(asked, "entry"), planning::day_at(now, offset), offset, true,
-        plan_number_in(asked, "version"), plan_number_in(asked, "report")};
+    const plan_query query{day.value_or(""), plan_number_in(asked, "entry"), planning::day_at(now, offset), offset,
+        true, plan_number_in(asked, "version"), plan_number_in(asked, "report")};
     host->query([asked, done, is_viewer, query, recorded_by](room_queries& room) {
         const auto reader = is_viewer ? disclosure::audience::watcher : disclosure::audience::organiser;
         auto view = core::register_view(room.visible_to(reader), query, recorded_by.value_or(""));
@@ -158,7 +158,8 @@ void api::update_register(const net::request& asked, room_host* host, const answ
     if (const auto* wrong = std::get_if<core::bad_message>(&says))
         return done(error(400, "bad-message", asked, wrong->problem));
     act command = std::get<core::act_request>(std::move(says)).what;
-    if (auto set = nlohmann::json::parse(command.set, nullptr, false); set.contains("approve") || set.contains("issue")) {
+    if (auto set = nlohmann::json::parse(command.set, nullptr, false);
+        set.contains("approve") || set.contains("issue")) {
         set.emplace("utc_offset", platform::local_offset(calendar_time()));
         command.set = canonical(set).value_or("");
     }

@@ -115,7 +115,8 @@ private:
             {"kind", to_text(one.kind)}, {"bound", to_text(one.bound)}, {"baseline", view(one.baseline)},
             {"baseline_words", one.baseline_words}, {"baseline_date", one.baseline_date},
             {"targets", view(one.targets)}, {"readings", view(one.records)}, {"latest", view(one.latest)},
-            {"assessment", view(one.assessment)}, {"in_version", one.is_approved}, {"approved", view(one.approved)}};
+            {"assessment", view(one.assessment)}, {"in_version", one.is_approved},
+            {"confidential", one.is_baseline_withheld ? json(true) : json()}, {"approved", view(one.approved)}};
     }
 
     static json view(const funding_source& one) {

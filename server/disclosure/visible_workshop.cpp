@@ -204,7 +204,10 @@ strategy_plan visible_workshop::plan(const plan_query& query) const {
 }
 
 strategy_plan visible_workshop::plan_with_content(const plan_query& query) const {
-    return reads_register(who_) ? plan_from_known_results(*state_, who_, query, true) : plan(query);
+    if (!reads_register(who_)) return plan(query);
+    strategy_plan whole = plan_from_known_results(*state_, who_, query, true);
+    withhold_sensitive_baselines(*state_, whole, audience::organiser);  // for this reader it only marks them
+    return whole;
 }
 
 const plan_register& visible_workshop::plan_history() const {

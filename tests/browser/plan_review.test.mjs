@@ -47,9 +47,9 @@ inEachEngine('a review', (place) => {
     await opensSection(desk, 'reviews');
     const { items, notes } = await holdsReview();
     assert.equal(items.filter(({ kind }) => kind === 'vote').length, projects.length);
-    assert.match(notes('en'), /In progress[^]*Sample tests.*615.*at least.*840/u);
+    assert.match(notes('en'), /In progress[^]*Sample tests.*615.*\n.*173.*at least.*840/u);
     assert.match(notes('ar'), /قيد التنفيذ/u);
-    assert.doesNotMatch(notes('en'), /937|173|EUR/u);
+    assert.doesNotMatch(notes('en'), /937|EUR/u);
 
     const chair = await facilitator(t, running),
       motionOn = ({ number }) => items.find(({ kind, title }) => kind === 'vote' && title.en.includes(number)).id;

@@ -52,6 +52,7 @@ const NEVER_SUCCEED = {
   replace_agenda: 'is refused once someone has joined',
   update_strategy: 'answers only with a receipt; the day runs the same command on a socket',
   update_register: 'answers only with a receipt; the day runs the same command on a socket',
+  record_decision: 'needs a review, and answers only with a receipt',
   update_project: 'needs projects, which the cases for staff do not have, and answers only with a receipt',
 };
 

@@ -66,7 +66,7 @@ test('accepted decisions become revisions that cite their vote, and then the nex
   const { data, server, manager, plan, review, decide, decisions } = await reviewedPlan(t);
   assert.deepEqual(
     decisions.map((one) => `${one.goes_ahead} ${one.votes}/${one.ballots}`),
-    ['true 3/4', 'false 2/4', 'false 0/3', 'true 2/3', 'false 1/3', 'true 1/1'],
+    ['true 3/4', 'false 2/4', 'false 0/3', 'true 2/3', 'false 1/3', 'true 1/1', 'false 0/1'],
   );
   assert.deepEqual((await readRegister(plan)).revisions, [], 'nothing changes before it is accepted');
   assert.equal((await decide(decisions[2], { accept: false }))[0], 409, 'declining needs a reason');
@@ -79,7 +79,7 @@ test('accepted decisions become revisions that cite their vote, and then the nex
   assert.deepEqual(await decideAll(), now, 'deciding twice changes nothing');
   assert.deepEqual(
     now.decisions.map((one) => `${one.outcome} ${one.accepted}`),
-    ['continues true', 'stops true', 'stops false', 'starts true', 'waits true', 'joins true'],
+    ['continues true', 'stops true', 'stops false', 'starts true', 'waits true', 'joins true', 'waits true'],
   );
   const cited = ({ revisions }) =>
     revisions.map(({ is, number, by_room, causes }) => [is, number, by_room, causes[0].review?.decision.check]);
@@ -109,6 +109,10 @@ test('accepted decisions become revisions that cite their vote, and then the nex
   const restarted = { ...plan, listen: (await emptyServer(t, data)).ready.listen };
   assert.deepEqual(cited(await readRegister(restarted, 'version=2')), expected);
   assert.deepEqual((await readRegister(restarted)).revisions, []);
+  const { id, number, planned, cost } = projectsOf(await readRegister(restarted)).at(-1);
+  assert.deepEqual([number, planned, cost.upto], ['2.4', false, '7'], 'the proposal that lost is waiting');
+  await record(restarted, { changes: changesOf({ subject: id }, { included: 'on' }), reason: 'Sample grant' });
+  assert.deepEqual(cited(await readRegister(restarted)), [['project-added', '2.4', false, undefined]]);
   assert.equal((await readRegister(restarted, 'version=1')).totals.cost.upto, '700');
 });
 

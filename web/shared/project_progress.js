@@ -30,7 +30,7 @@ export function latestNews({ timeline = [] }, lang) {
 export const dayOfUpdate = ({ day, at }) => day ?? localDay(at);
 
 /** @param {Pick<PlanProject, 'origin' | 'by_review'>} project */
-export const isFromReview = ({ origin, by_review }) => origin === 'review' || !!by_review;
+export const isFromReview = ({ by_review }) => !!by_review;
 
 /** Whether the organisers, and not a vote, put it in the plan. @param {Pick<PlanProject, 'origin' | 'taken_up' | 'by_review'>} project */
 export const isAddedByOrganisers = (project) =>

@@ -140,6 +140,8 @@ export type Indicator = {
     targets: Array<Target>;
     assessment: Assessment;
   };
+  /** Its baseline could reveal a participant’s answer, so the room must not see it. */
+  confidential?: boolean;
 };
 
 // prettier-ignore

@@ -32,10 +32,13 @@ std::vector<plan_project> take_approved_projects(strategy_plan& from, const plan
     for (const plan_project& old : approved.projects) {
         if (auto now = take_project(from, old.subject)) {
             projects.emplace_back(*std::move(now)).number = old.number;
-        } else if (old.is_planned) {
+        } else if (old.is_planned || old.origin == project_origin::review) {
             plan_project& copy = projects.emplace_back(old);
             copy.is_planned = copy.is_chosen = false;
             copy.edit_base.reset();
+            if (!is_added_project(copy.subject)) continue;
+            copy.cost = copy.room_cost;  // the register has every change to these
+            copy.by = copy.room_by;
         }
     }
     return projects;
@@ -83,10 +86,17 @@ register_reader reader_for(const std::string& subject, const project_context& co
     return entered.day == context.at.day || read_timeline(row, context.at).empty() ? context.at : entered;
 }
 
-// If a review's working group wrote the project, its answers are the room's.
-void take_answers_of_review(plan_project& project, const register_row& row, const plan_register& all) {
-    const review_decision* decision = accepted_at(all, changes_of(row, property::included).front().source->entry);
-    if (decision == nullptr || decision->answers.empty()) return;
+// The decision that brought a project of a review's working group into the register, selected or not; otherwise null.
+const review_decision* proposal_of(const register_row& row, const project_context& context) {
+    const std::vector<plan_change>& changes = changes_of(row, property::included);
+    const review_decision* decision =
+        changes.empty() ? nullptr : accepted_at(context.all, changes.front().source->entry);
+    return decision != nullptr && !decision->answers.empty() ? decision : nullptr;
+}
+
+// Its answers are the room's.
+void take_answers_of_review(plan_project& project, const review_decision* decision) {
+    if (decision == nullptr) return;
     project.origin = project_origin::review;
     project_answers answers = decision->answers;
     for (const auto& [field, member] : text_answers) project.*member = answers[std::string(rule_of(field).name)];
@@ -99,7 +109,11 @@ void add_own_projects(strategy_plan& plan, const project_context& context) {
     for_each_project(plan, [&](const plan_project& one) { listed.insert(one.subject); });
     for (const std::string& subject : context.all.added_projects) {
         const register_row& row = subject_in(context.all, subject).own;
-        if (listed.contains(subject) || !reader_for(subject, context).is_on(row, property::included)) continue;
+        const register_reader at = reader_for(subject, context);
+        const review_decision* proposal = proposal_of(row, context);
+        const bool exists =
+            proposal == nullptr ? at.is_on(row, property::included) : at.find(row, property::included) != nullptr;
+        if (listed.contains(subject) || !exists) continue;
         const std::string serves = context.at.text(row, property::objective);
         const auto objective = std::find_if(plan.objectives.begin(), plan.objectives.end(),
             [&](const plan_objective& one) { return one.annulled.empty() && content_target(one) == serves; });
@@ -107,7 +121,7 @@ void add_own_projects(strategy_plan& plan, const project_context& context) {
         plan_project& added = objective->projects.emplace_back();
         added.id = added.subject = subject;
         added.origin = project_origin::organisers;
-        take_answers_of_review(added, row, context.all);
+        take_answers_of_review(added, proposal);
         plan.expects_projects = true;
     }
 }
@@ -195,6 +209,7 @@ void apply_to_project(plan_project& project, const project_context& context, con
         !project.is_void && !project.number.empty() && (is_selected || has_begun || at.is_on(row, property::included));
     const plan_change* included = at.find(row, property::included);
     const review_decision* decision = included == nullptr ? nullptr : accepted_at(context.all, included->source->entry);
+    if (decision != nullptr && !decision->goes_ahead) decision = nullptr;
     project.selected_by = decision == nullptr ? std::nullopt : std::optional(*decision);
     project.is_taken_up =
         project.is_planned && !is_selected && decision == nullptr && project.origin != project_origin::organisers;

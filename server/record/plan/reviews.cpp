@@ -33,13 +33,15 @@ review_decision cite(
     return one;
 }
 
-// The last vote that selected it.
+// The last vote that selected it, or else that passed it over. A tie decides nothing.
 std::optional<review_decision> selection_of(
     const workshop& review, const plan_project& project, const std::vector<held_vote>& votes, std::int64_t utc_offset) {
     std::optional<review_decision> found;
     for (const held_vote& vote : votes)
         for (const option& one : vote.it->plan.options)
-            if (vote.decided.adopts(one.id) && grew_from(review, one, project.item, project.id, project.round))
+            if (vote.decided.adopts(one.id) == project.is_chosen && !vote.decided.options.empty() &&
+                std::count(vote.decided.open.begin(), vote.decided.open.end(), one.id) == 0 &&
+                grew_from(review, one, project.item, project.id, project.round))
                 found = cite(review, vote, one.id, utc_offset);
     return found;
 }
@@ -69,7 +71,7 @@ const plan_project* project_in(const strategy_plan& plan, const std::string& sub
 }
 
 review_outcome outcome_for(const review_decision& decision, const plan_project* project) {
-    if (!decision.answers.empty()) return review_outcome::joins;
+    if (!decision.answers.empty() && decision.goes_ahead) return review_outcome::joins;
     if (project != nullptr && project->is_active())
         return decision.goes_ahead ? review_outcome::continues : review_outcome::stops;
     return decision.goes_ahead ? review_outcome::starts : review_outcome::waits;
@@ -102,8 +104,7 @@ std::vector<review_decision> decisions_of_review(const workshop& review, std::in
     }
     for (const working_table& table : working_tables(review, {}))
         for (const plan_project& project : table.projects)
-            if (const auto selection = selection_of(review, project, selections, utc_offset);
-                selection && project.is_chosen)
+            if (const auto selection = selection_of(review, project, selections, utc_offset))
                 all.push_back(with_new_project(*selection, project, reviewed));
     return all;
 }
@@ -129,19 +130,21 @@ void record_decision(const workshop& state, plan_register& all, review_decision 
     decision.entry = source.entry;
     if (!decision.is_accepted) decision.reason = source.reason;
     all.decisions.push_back(decision);
-    if (!decision.is_accepted || decision.outcome == review_outcome::continues ||
-        decision.outcome == review_outcome::waits)
-        return;
+    const bool is_new = !decision.answers.empty() && project == nullptr;
+    const bool is_unchanged =
+        decision.outcome == review_outcome::continues || decision.outcome == review_outcome::waits;
+    if (!decision.is_accepted || (is_unchanged && !is_new)) return;
     source.from = decision.date;
     const auto shared = std::make_shared<const change_source>(std::move(source));
     const auto record = [&](property field, std::string_view text, const std::string& key) {
         record_change(all, {decision.subject, field, key}, read_value(text, rule_of(field).type).value(), shared);
     };
     const std::string day = day_of_new_status(subject_in(all, decision.subject).own, decision.date);
-    if (decision.goes_ahead) record(property::included, "on", "");
+    if (decision.goes_ahead || is_new) record(property::included, decision.goes_ahead ? "on" : "off", "");
     if (!decision.objective.empty()) record(property::objective, decision.objective, "");
     if (decision.goes_ahead && status == project_status::dropped) record(property::status, "not-started", day);
-    if (!decision.goes_ahead && status != project_status::done) record(property::status, "dropped", day);
+    if (decision.outcome == review_outcome::stops && status != project_status::done)
+        record(property::status, "dropped", day);
 }
 
 const review_decision* accepted_at(const plan_register& all, entry_number entry) {

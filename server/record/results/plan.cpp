@@ -326,7 +326,10 @@ private:
     void add_contradictions(const held_vote& priorities) {
         for (const auto& it : of_.items()) {
             const bool is_other = !it->rounds.empty() && it.get() != priorities.it && !it->plan.runoff_of;
-            const auto vote = is_other ? held(of_, *it, admits_) : std::nullopt;
+            const auto& options = it->plan.options;
+            const bool is_linked =
+                std::any_of(options.begin(), options.end(), [](const option& one) { return !one.from.empty(); });
+            const auto vote = is_other && is_linked ? held(of_, *it, admits_) : std::nullopt;
             if (!vote) continue;
             for (const option& one : it->plan.options)
                 for (const option& wanted : priorities.it->plan.options)

@@ -2,17 +2,18 @@
 // perhaps group work on new projects. Pure.
 
 import { costText } from '../../shared/answers.js';
+import { inDigits } from '../../shared/numbers.js';
 import { joinFacts } from '../components/format.js';
 import { statusText } from '../projects/progress.js';
 import { textIn } from './register.js';
 import { isolated, readingText, targetText, titleOf, verdictText, versionText, whenText } from './wording.js';
 
 /** @import {Cost, Indicator, Objective, Project, Register, Version} from '../../shared/register_types.d.ts' */
-/** @typedef {{shows_money: boolean, has_groups: boolean}} Choices */
+/** @typedef {{shows_money: boolean, has_groups: boolean, places: number}} Choices `places` are for new projects */
 /** @typedef {(write: (i18n: I18n) => string) => Record<string, string>} Translate gives a text in each language of the workshop */
 
 /** More would be too small on the projector, so an objective continues on another slide. */
-const LINES_MAX = 7;
+const ENTRIES_MAX = 4;
 const LINE_LENGTH_MAX = 110;
 const COST_RANGES = [10000, 50000, 250000];
 
@@ -20,54 +21,77 @@ const COST_RANGES = [10000, 50000, 250000];
 const shortened = (text) =>
   [...text].length > LINE_LENGTH_MAX ? `${[...text].slice(0, LINE_LENGTH_MAX).join('')}…` : text;
 
-/** @param {I18n} i18n @param {string} now @param {string} [approved] */
-const besideApproved = (i18n, now, approved) =>
-  approved && approved !== now ? `${now} (${i18n.t('strategy_approved', { value: approved })})` : now;
+/** Each value keeps its own direction. @param {I18n} i18n @param {string} key of its label @param {string} now @param {string} [approved] */
+const labelled = ({ t }, key, now, approved) =>
+  now &&
+  `${t(key)}: ${isolated(now)}${approved && approved !== now ? ` (${t('strategy_approved', { value: approved })})` : ''}`;
 
-/** It has no baseline or distance covered, because a baseline can reveal a firm's answer. @param {I18n} i18n @param {Indicator} indicator */
-function indicatorLine(i18n, indicator) {
-  const { name, latest, assessment, approved } = indicator,
+/** A line with the answer, and one with its figures. @param {string} heading @param {string} figures */
+const entry = (heading, figures) => [`• ${heading}`, figures && `\u2003${figures}`].filter(Boolean).join('\n');
+
+/** @param {I18n} i18n @param {Indicator} indicator @param {string} number of its project, or '' */
+function indicatorEntry(i18n, indicator, number) {
+  const { name, latest, baseline, confidential, approved } = indicator,
     unit = textIn(i18n, indicator.unit);
-  /** @param {Pick<Indicator, 'assessment' | 'bound'>} terms */
-  const targetOf = ({ assessment: { target }, bound }) =>
-    target
-      ? [targetText(i18n, { ...target, words: shortened(target.words) }, bound, unit), whenText(i18n, target.date)]
-          .filter(Boolean)
-          .join(' – ')
-      : '';
+  /** @param {Pick<Indicator, 'assessment' | 'bound'>} terms @param {string} [known_date] */
+  function targetOf({ assessment: { target }, bound }, known_date) {
+    if (!target) return '';
+    const [figure, date] = [
+      targetText(i18n, { ...target, words: shortened(target.words) }, bound, unit),
+      whenText(i18n, target.date),
+    ];
+    return figure && date && target.date !== known_date
+      ? i18n.t('strategy_review_by', { figure, date })
+      : figure || date;
+  }
   const reading = latest
     ? `${readingText(i18n, latest, unit)} (${whenText(i18n, latest.date.slice(0, 7))})`
     : i18n.t('strategy_verdict_not_measured');
-  return joinFacts(
-    `${isolated(shortened(textIn(i18n, name)))}: ${reading}`,
-    assessment.target &&
-      `${i18n.t('strategy_target')}: ${besideApproved(i18n, targetOf(indicator), approved && targetOf(approved))}`,
-    latest && verdictText(i18n, indicator),
+  return entry(
+    joinFacts(
+      inDigits(number, i18n.digits),
+      `${isolated(shortened(textIn(i18n, name)))}: ${reading}`,
+      latest && !latest.reached && verdictText(i18n, indicator),
+    ),
+    joinFacts(
+      !confidential && labelled(i18n, 'strategy_baseline', targetText(i18n, { value: baseline }, undefined, unit)),
+      labelled(
+        i18n,
+        'strategy_target',
+        targetOf(indicator),
+        approved && targetOf(approved, indicator.assessment.target?.date),
+      ),
+    ),
   );
 }
 
-/** @param {I18n} i18n @param {Project} project @param {string | null} money null if it is not shown */
-function projectFacts(i18n, { planned, status, overdue, by, cost, spent, approved }, money) {
-  const amount = (/** @type {Cost | undefined} */ one) => (one ? costText(i18n, one, money ?? '') : ''),
-    is_open = planned && status !== 'done' && status !== 'dropped';
-  return joinFacts(
+/** @param {I18n} i18n @param {Project} project */
+const stateOf = (i18n, { planned, status, overdue, approved }) =>
+  joinFacts(
     planned ? statusText(i18n, status) : i18n.t('strategy_review_waiting'),
     overdue && i18n.t('track_overdue'),
-    is_open &&
-      by &&
-      `${i18n.t('plan_by')}: ${besideApproved(i18n, whenText(i18n, by), approved && whenText(i18n, approved.by))}`,
-    money !== null &&
-      cost &&
-      i18n.t('strategy_cost', { amount: besideApproved(i18n, amount(cost), amount(approved?.cost)) }),
-    money !== null && spent && i18n.t('strategy_review_spent', { amount: amount({ above: spent, upto: spent }) }),
+    planned && !approved && status !== 'dropped' && i18n.t('strategy_review_unapproved'),
+  );
+
+/** @param {I18n} i18n @param {Project} project */
+const deadlineOf = (i18n, { planned, by, approved }) =>
+  planned && labelled(i18n, 'plan_by', whenText(i18n, by), approved && whenText(i18n, approved.by));
+
+/** @param {I18n} i18n @param {Project} project @param {string | null} money null if it is not shown */
+function moneyOf(i18n, { cost, spent, approved }, money) {
+  if (money === null) return '';
+  const amount = (/** @type {Cost | undefined} */ one) => (one ? costText(i18n, one, money) : '');
+  return joinFacts(
+    labelled(i18n, 'plan_cost', amount(cost), amount(approved?.cost)),
+    spent && i18n.t('strategy_review_spent', { amount: amount({ above: spent, upto: spent }) }),
   );
 }
 
 /** @param {{indicators: Indicator[]}} owner @returns {((i18n: I18n) => string)[]} */
-const indicatorLines = ({ indicators }) =>
+const indicatorLines = ({ indicators }, number = '') =>
   indicators
     .filter(({ name, latest, targets }) => name[''] && (latest || targets.length > 0))
-    .map((one) => (i18n) => `• ${indicatorLine(i18n, one)}`);
+    .map((one) => (i18n) => indicatorEntry(i18n, one, number));
 
 /** @param {Project} project */
 const isVotedOn = ({ status, number }) => !!number && status !== 'done' && status !== 'dropped';
@@ -79,10 +103,10 @@ export const projectsToReview = ({ objectives }) => objectives.flatMap(({ projec
 const motionId = ({ number }) => `project-${number.replace('.', '-')}`;
 
 /**
- * @param {import('../../shared/wire.js').Workshop} workshop @param {Register & {version: Version}} register
+ * @param {Omit<import('../../shared/wire.js').Workshop, 'items' | 'stage'>} workshop @param {Register & {version: Version}} register
  * @param {Choices} choices @param {Translate} text
  */
-export function reviewAgenda(workshop, register, { shows_money, has_groups }, text) {
+export function reviewAgenda(workshop, register, { shows_money, has_groups, places }, text) {
   const { version, strategy, objectives, today } = register,
     money = shows_money ? register.money : null,
     message = (/** @type {string} */ key) => text(({ t }) => t(key)),
@@ -91,13 +115,13 @@ export function reviewAgenda(workshop, register, { shows_money, has_groups }, te
 
   /** @param {string} id @param {(i18n: I18n) => string} title @param {((i18n: I18n) => string)[]} lines */
   const slides = (id, title, lines) =>
-    Array.from({ length: Math.ceil(lines.length / LINES_MAX) }, (_, page) => ({
+    Array.from({ length: Math.ceil(lines.length / ENTRIES_MAX) }, (_, page) => ({
       id: `${id}-${page + 1}`,
       kind: 'slide',
       title: text(title),
       note: text((i18n) =>
         lines
-          .slice(page * LINES_MAX, (page + 1) * LINES_MAX)
+          .slice(page * ENTRIES_MAX, (page + 1) * ENTRIES_MAX)
           .map((line) => line(i18n))
           .join('\n'),
       ),
@@ -111,8 +135,17 @@ export function reviewAgenda(workshop, register, { shows_money, has_groups }, te
         project: titleOf(i18n, project),
       }),
     ),
-    note: text((i18n) => projectFacts(i18n, project, money)),
-    options: ['yes', 'no'].map((id) => ({ id, text: message(`quick_${id}`) })),
+    note: text((i18n) =>
+      joinFacts(
+        `${i18n.t('strategy_review_before')}: ${stateOf(i18n, project)}`,
+        deadlineOf(i18n, project),
+        moneyOf(i18n, project, money),
+      ),
+    ),
+    options: ['yes', 'no'].map((id) => ({
+      id,
+      text: message(`strategy_review_${project.planned ? 'keep' : 'add'}_${id}`),
+    })),
   });
 
   /** @param {Objective} objective */
@@ -122,8 +155,9 @@ export function reviewAgenda(workshop, register, { shows_money, has_groups }, te
       ...objective.projects
         .filter(({ planned }) => planned)
         .flatMap((project) => [
-          (/** @type {I18n} */ i18n) => `${titleOf(i18n, project)}: ${projectFacts(i18n, project, money)}`,
-          ...(project.status === 'dropped' ? [] : indicatorLines(project)),
+          (/** @type {I18n} */ i18n) =>
+            entry(`${titleOf(i18n, project)}: ${stateOf(i18n, project)}`, moneyOf(i18n, project, money)),
+          ...(project.status === 'dropped' ? [] : indicatorLines(project, project.number)),
         ]),
     ];
     if (lines.length === 0) lines.push(({ t }) => t('strategy_review_nothing'));
@@ -142,7 +176,8 @@ export function reviewAgenda(workshop, register, { shows_money, has_groups }, te
     {
       ...{ id: 'new-projects', kind: 'vote', method: 'approval', role: 'projects', carries: 'groups', ...live },
       title: message('strategy_review_select_title'),
-      params: { seats: 3 },
+      note: text(({ t }) => t('strategy_review_select_note', { places })),
+      params: { seats: places },
     },
   ];
   /** @param {I18n} i18n */

@@ -22,9 +22,12 @@ const recordOf = ({ decisions }, { review, subject, check }) =>
 /** A working group that was added to the review by hand belongs to no objective. @param {Decision} decision */
 const canAccept = ({ answers, objective }) => !answers || !!objective;
 
+/** A new project can win a place with few votes. The organisers accept such a one by itself. @param {Decision} decision */
+const lacksMajority = ({ goes_ahead, votes, ballots }) => goes_ahead && ballots > 0 && 2 * votes <= ballots;
+
 /** What accepting it would mean today. @param {Decision} decision @param {Project} [project] */
 function expectedOutcome({ answers, goes_ahead }, project) {
-  if (answers) return 'joins';
+  if (answers && goes_ahead) return 'joins';
   if (project?.planned && project.status !== 'dropped') return goes_ahead ? 'continues' : 'stops';
   return goes_ahead ? 'starts' : 'waits';
 }
@@ -40,6 +43,9 @@ function DecisionCard({ decision, record }) {
     project = register.objectives.flatMap(({ projects }) => projects).find(({ id }) => id === subject),
     objective = register.objectives.find(({ id }) => id === decision.objective),
     outcome = recorded?.outcome ?? expectedOutcome(decision, project),
+    is_superseded = register.decisions.some(
+      (one) => one.decision.subject === subject && one.decision.date > decision.date,
+    ),
     state = recorded && (recorded.accepted ? 'accepted' : 'declined');
   return (
     <div class="card plan-row stack" data-decision={outcome} data-recorded={state}>
@@ -64,6 +70,8 @@ function DecisionCard({ decision, record }) {
         />
         <Note text={joinFacts(citationText(i18n, decision), isolated(recorded?.reason ?? ''))} />
         <Note class="warning" text={!canAccept(decision) && t('strategy_decision_no_objective')} />
+        <Note class="warning" text={!recorded && lacksMajority(decision) && t('strategy_decision_minority')} />
+        <Note class="warning" text={recorded && project?.overdue && t('strategy_decision_overdue')} />
         <ErrorText>{problem}</ErrorText>
       </div>
       {is_declining && !recorded ? (
@@ -76,7 +84,8 @@ function DecisionCard({ decision, record }) {
           <RequiredField name="decline-reason" label={t('strategy_reason')} value={reason} onChange={setReason} />
         </InlineForm>
       ) : (
-        state !== 'accepted' && (
+        state !== 'accepted' &&
+        !is_superseded && (
           <div class="row">
             {canAccept(decision) && (
               <Button
@@ -128,7 +137,7 @@ export function ReviewDecisions({ api, review }) {
       await Promise.all([store.refresh(), load()]);
     }
   }
-  const waiting = decisions?.filter((one) => !recordOf(register, one) && canAccept(one)) ?? [];
+  const waiting = decisions?.filter((one) => !recordOf(register, one) && canAccept(one) && !lacksMajority(one)) ?? [];
   return (
     <section class="stack" data-review={review.code}>
       <h3>{isolated(i18n.pick(review.title).text)}</h3>

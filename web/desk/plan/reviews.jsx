@@ -3,7 +3,7 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { ButtonRow } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
-import { Checkbox } from '../components/fields.jsx';
+import { Checkbox, SelectField } from '../components/fields.jsx';
 import { ErrorText, Note } from '../components/text.jsx';
 import { createAdminApi, prepareWorkshop } from '../start/admin_api.js';
 import { savedHome } from '../start/home.js';
@@ -13,6 +13,8 @@ import { projectsToReview, reviewAgenda } from './review_agenda.js';
 import { ReviewDecisions } from './review_decisions.jsx';
 
 /** @import {AdminApi, Listed} from '../start/admin_api.js' */
+
+const PLACES = [1, 2, 3, 4, 5, 6, 8, 10];
 
 /**
  * Builds something with texts in all these languages. The page has one translator, which changes language meanwhile.
@@ -42,7 +44,7 @@ function inLanguages(i18n, languages, build) {
 function ReviewForm({ api, onCancel }) {
   const { t, i18n, code, state } = useDesk(),
     { store, register } = usePlan(),
-    [choices, setChoices] = useState({ shows_money: false, has_groups: false });
+    [choices, setChoices] = useState({ shows_money: false, has_groups: false, places: 1 });
   async function create() {
     await store.flush();
     const { workshop } = state,
@@ -68,6 +70,15 @@ function ReviewForm({ api, onCancel }) {
           />
         ))
       }
+      {choices.has_groups && (
+        <SelectField
+          name="review-places"
+          label={t('strategy_review_places')}
+          value={String(choices.places)}
+          options={PLACES.map((one) => [String(one), i18n.number(one)])}
+          onChange={(places) => setChoices({ ...choices, places: Number(places) })}
+        />
+      )}
     </InlineForm>
   );
 }

@@ -30,7 +30,12 @@ test('an answer is shown as it was written, unless it is translated into the lan
 test('each printed paragraph is translated once, without its list mark, and figures are not', () => {
   const values = { risks: '- One\n\n• Two', note: 'One', start: '2027-01', target: '5', target_words: 'Certified' },
     fields = Object.entries(values).map(([field, value]) => ({ subject: 'a', field, value })),
-    history = { revisions: [{ causes: [{ reason: 'Late' }] }], versions: [{ body: 'Board' }], reports: [] };
+    history = {
+      revisions: [{ causes: [{ reason: 'Late' }] }],
+      versions: [{ body: 'Board' }],
+      decisions: [],
+      reports: [],
+    };
   assert.deepEqual(printedTexts({ fields, detached: [], ...history }), ['One', 'Two', 'Certified', 'Late', 'Board']);
 });
 
