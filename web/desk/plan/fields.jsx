@@ -134,7 +134,7 @@ export function PlanSelect(props) {
   return (
     <div class="field" data-plan-field={at.field}>
       {act ? (
-        <div role="radiogroup" aria-label={label}>
+        <div class="plan-choices" role="radiogroup" aria-label={label}>
           {options.map(([value, text]) => (
             <Checkbox
               key={value}

@@ -74,3 +74,17 @@ export function changesProjectList({ at, typed, hold }, projects) {
   if (!project || hold !== 'period') return !!project && hold === 'correction' && typed === 'dropped';
   return (typed === 'dropped') !== (statusOn(project, at.key ?? '') === 'dropped');
 }
+
+/**
+ * What a report leaves out that its author may expect in it.
+ * @param {Project[]} today the planned projects @param {Project[]} dated the same as of the report's date
+ */
+export function missingFromReport(today, dated) {
+  const earlier = (/** @type {Project} */ project) => dated.find(({ id }) => id === project.id);
+  return {
+    projects: today.filter((one) => !earlier(one)),
+    updates: today.filter(
+      (one) => earlier(one) && (one.status !== earlier(one)?.status || one.spent !== earlier(one)?.spent),
+    ),
+  };
+}

@@ -20,6 +20,8 @@ import { readTyped, validValue } from './typed_value.js';
 
 /** @import {Draft} from './store.js' */
 
+const REPORTING_MS = 28 * 86_400_000;
+
 /** @param {{date: string, dated?: import('../../shared/register_types.d.ts').Register, focus?: string, onSave: () => void}} props */
 function Figures({ date, dated, focus, onSave }) {
   const { t, register } = usePlan(),
@@ -79,11 +81,20 @@ function Figures({ date, dated, focus, onSave }) {
   );
 }
 
+/** The day of a narrative that is waiting for its report. @param {import('../../shared/register_types.d.ts').Register} register */
+function unreportedDate({ fields, reports, today }) {
+  const day = fields.filter(({ field, value }) => field === 'narrative' && value).pop()?.key,
+    is_recent = !!day && Date.parse(today) - Date.parse(day) <= REPORTING_MS;
+  return is_recent && reports.every(({ to }) => to < day) ? day : undefined;
+}
+
 /** @param {{focus?: string}} props the id of a project */
 export function ProgressForm({ focus }) {
   const { t, i18n, store, register } = usePlan(),
     { busy, problem, run } = useTask(),
-    [date, setDate] = useState(() => store.drafts().find(followsDate)?.at.key ?? register.today),
+    [date, setDate] = useState(
+      () => store.drafts().find(followsDate)?.at.key ?? unreportedDate(register) ?? register.today,
+    ),
     [typed_date, setTypedDate] = useState(date),
     [reason, setReason] = useKeptText('reason progress'),
     [saves, setSaves] = useState(/** @type {Draft[][]} */ ([])),
@@ -192,7 +203,7 @@ export function ProgressForm({ focus }) {
           ]}
         />
       </div>
-      <Reporting {...{ date, save }} period={dated?.period} />
+      <Reporting {...{ date, dated, save }} />
     </div>
   );
 }

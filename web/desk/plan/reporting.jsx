@@ -6,17 +6,33 @@ import { dateText } from '../../shared/answers.js';
 import { Buttons } from '../components/button.jsx';
 import { confirmDialog } from '../components/dialog.jsx';
 import { DocumentLanguage } from '../components/document_language.jsx';
+import { joinFacts } from '../components/format.js';
 import { ErrorText, Note } from '../components/text.jsx';
 import { usePlan, useTask } from './context.js';
 import { Differences } from './differences.jsx';
 import { DayField, FIRST_DAY } from './forms.jsx';
 import { IssuedList } from './issued.jsx';
+import { missingFromReport } from './period.js';
+import { plannedProjects } from './register.js';
+import { titleOf } from './wording.js';
 
-/** @param {{date: string, period?: import('../../shared/register_types.d.ts').Period, save: () => Promise<void>}} props `save` saves the form */
-export function Reporting({ date, period, save }) {
+/** @import {Register} from '../../shared/register_types.d.ts' */
+
+/** @param {I18n} i18n @param {Register} today @param {Register} dated */
+const omissions = (i18n, today, dated) =>
+  Object.entries(missingFromReport(plannedProjects(today), plannedProjects(dated)))
+    .filter(([, projects]) => projects.length > 0)
+    .map(
+      ([kind, projects]) =>
+        `${i18n.t(`strategy_later_${kind}`)} ${joinFacts(...projects.map((one) => titleOf(i18n, one)))}.`,
+    );
+
+/** @param {{date: string, dated?: Register, save: () => Promise<void>}} props `save` saves the form */
+export function Reporting({ date, dated, save }) {
   const { t, i18n, store, register, lang, setLang, download } = usePlan(),
     { busy, problem, run } = useTask(),
     [typed_from, setFrom] = useState(/** @type {string | null} */ (null)),
+    period = dated?.period,
     number = register.reports.length + 1,
     languages = offeredLanguages(register.languages);
 
@@ -39,6 +55,7 @@ export function Reporting({ date, period, save }) {
       t('strategy_issue_about', { from: dateText(i18n, from), to: dateText(i18n, date) }),
       twin && t('strategy_issue_twice', { number: twin.number }),
       !register.version && t('strategy_issue_unapproved'),
+      ...omissions(i18n, store.register() ?? register, await store.read(`date=${date}`)),
     ];
     confirmDialog(
       { i18n },
@@ -53,6 +70,7 @@ export function Reporting({ date, period, save }) {
   return (
     <>
       <h3>{t('strategy_report')}</h3>
+      {dated && omissions(i18n, register, dated).map((text) => <Note key={text} class="warning" text={text} />)}
       <div class="row plan-inline">
         <DayField
           name="report-from"
