@@ -6,7 +6,7 @@ import { matcherFor } from '../start/search.js';
 
 /** @typedef {import('../../shared/wire.js').PlanProject} PlanProject */
 /** @typedef {import('../../shared/wire.js').Cost} Cost */
-/** @typedef {{code: string, money?: string, current_cost?: Cost, approved_cost?: Cost, spent?: number}} Amounts */
+/** @typedef {{code: string, sample?: boolean, money?: string, current_cost?: Cost, approved_cost?: Cost, spent?: number}} Amounts */
 /** @typedef {'what' | 'lead' | 'step' | 'objective'} TextName */
 /**
  * @typedef {Pick<PlanProject, 'item' | 'id' | 'number' | 'by' | 'adopted_by' | 'cost' | 'funding' | 'subject' | 'origin' | 'taken_up' | 'by_review' | 'changed' | 'approved'> & Partial<Record<TextName, string>> & {
@@ -81,8 +81,9 @@ export function filterRows(rows, { query, status, year }) {
 }
 
 /** For the subtotal of a filtered list. A dropped project's spending counts, and its cost does not. @param {Row} row @returns {Amounts} */
-export const amountsOf = ({ workshop: { code, money }, project: { status, cost, spent } }) => ({
+export const amountsOf = ({ workshop: { code, sample, money }, project: { status, cost, spent } }) => ({
   code,
+  sample,
   money,
   spent,
   current_cost: status === 'dropped' ? undefined : cost,
@@ -100,7 +101,9 @@ function sumOf(costs) {
 export function totalsOf(parts) {
   /** @type {Map<string, Amounts[]>} */
   const by_money = new Map();
+  const has_real = parts.some(({ sample }) => !sample);
   for (const part of parts) {
+    if (part.sample && has_real) continue; // invented money is never added to real money
     if (!part.current_cost && !part.approved_cost && part.spent === undefined) continue;
     // Amounts without a currency may be in different ones.
     const key = part.money?.trim().toUpperCase() || part.code;

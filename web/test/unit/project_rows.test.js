@@ -52,3 +52,13 @@ test('plans have an approved total together only if each of them was approved', 
   assert.deepEqual(totalsOf([approved, approved]), [{ money: 'EUR', spent: 0, cost: exact(60), approved: exact(40) }]);
   assert.equal(totalsOf([approved, draft])[0].approved, null);
 });
+
+test('the money of a sample is not added to real money', () => {
+  const [real, sample] = [false, true].map((is_sample, at) => ({
+    code: String(at),
+    sample: is_sample,
+    money: 'EUR',
+    spent: 5 + at,
+  }));
+  assert.deepEqual([totalsOf([real, sample])[0].spent, totalsOf([sample])[0].spent], [5, 6]);
+});
