@@ -20,7 +20,7 @@ test('command-line options', () => {
       .map((option) => option.split(' ')[0])
       .filter((option) => option.startsWith('-'));
   const general = optionsIn('## General options');
-  const shared = [...general, ...optionsIn('## Storage options')];
+  const shared = [...general.filter((option) => option !== '--version'), ...optionsIn('## Storage options')];
   assertSame(sawt.cliOptions(), general);
   for (const command of sawt.cliCommands())
     assertSame(

@@ -178,7 +178,11 @@ test('after a review, the money adds up and the organisers’ later edits are th
   const report = await text('progress.docx'),
     strategy = await text('strategy.docx');
   for (const shown of [report, strategy]) {
-    assert.match(shown, /Committed: 300,000 EUR. Still needed: 542,000 EUR. A further 11,000 EUR/);
+    assert.match(
+      shown,
+      /Committed: 300,000 EUR. Still needed: 542,000 EUR. A further 11,000 EUR.*may already have been spent/,
+    );
+    assert.match(shown, /New projects competed for places/);
     assert.doesNotMatch(shown, /311,000|\| 11,000 \|/);
     assert.match(shown, /Trade fair stand \| – \| 18,000 EUR \| Review participants/);
     assert.match(shown, /Trade fair stand \| 18,000 EUR \| 26,000 EUR \| Organisers/);

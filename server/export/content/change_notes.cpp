@@ -62,19 +62,17 @@ std::string deadline_note(const voice& in, const plan_project& of) {
         due_text(in, of.by));
 }
 
-bool is_from_review(const plan_project& of) { return of.selected_by || of.origin == project_origin::review; }
+bool is_from_review(const plan_project& of) { return of.selected_by.has_value(); }
 
-std::string origin_note(const voice& in, const plan_project& of) {
+std::string origin_note(const voice& in, const plan_project& of, bool names_answers) {
     if (is_from_organisers(of)) return std::string(in(words::change_own_project));
     std::vector<std::string> notes, questions;
-    if (is_from_review(of))
-        notes.push_back(of.selected_by ? in(words::review_selected, due_text(in, of.selected_by->date))
-                                       : std::string(in(words::review_project)));
+    if (of.selected_by) notes.push_back(in(words::review_selected, due_text(in, of.selected_by->date)));
     if (is_taken_up_without_vote(of)) notes.emplace_back(in(words::change_taken_up));
     if (of.is_dropped_by_room) notes.emplace_back(in(words::change_deselected));
     for (const std::string_view question : project_questions)
         if (of.changed_answers.contains(std::string(question))) questions.emplace_back(answer_name(in, question));
-    if (!questions.empty())
+    if (names_answers && !questions.empty())
         notes.push_back(in(words::pair, in(words::change_edited), joined(questions, in(words::and_))));
     return joined(notes, " · ");
 }

@@ -134,6 +134,8 @@ strategy_part review_decisions_part(const voice& in, const strategy_plan& plan) 
             plain_cell(or_dash(review_votes_text(in, one))), plain_cell(one.check),
             {std::string(in(one.is_accepted ? words::review_accepted : words::review_declined)),
                 without_directions(in.translation(one.reason)), !one.is_accepted}});
+    if (std::ranges::count(plan.decisions, review_outcome::joins, &review_decision::outcome) > 0)
+        part.notes.emplace_back(in(words::review_rule));
     return part;
 }
 

@@ -28,7 +28,7 @@ std::string counted_cost_note(const voice& in, const plan_project& of, const std
 bool is_from_review(const plan_project& of);
 
 // That a review or the organisers put it in the plan, which answers they changed, and that the room dropped it.
-std::string origin_note(const voice& in, const plan_project& of);
+std::string origin_note(const voice& in, const plan_project& of, bool names_answers = true);
 
 // The sentence that lists the planned projects which the organisers added or changed.
 std::string organisers_changes_text(const voice& in, const strategy_plan& plan);

@@ -63,10 +63,12 @@ plan_edition edition_of(const voice& in, const strategy_record& told) {
         return {"", {std::string(in(words::edition_unapproved)) + " " + std::string(in(words::edition_no_progress))}};
     }
     const approved_version& version = *plan.version;
-    if (plan.is_version)
-        return {version_label(in, version),
-            {approval_line(in, version), log_position_text(in, version), std::string(in(words::edition_translations))},
-            withdrawal_text(in, version)};
+    if (plan.is_version) {
+        std::vector lines{
+            approval_line(in, version), log_position_text(in, version), std::string(in(words::edition_translations))};
+        if (!plan.versions.empty()) lines.emplace_back(in(words::edition_scope));
+        return {version_label(in, version), std::move(lines), withdrawal_text(in, version)};
+    }
     // Texts and funding change without a revision, so the current plan never claims to be the version itself.
     const std::string label =
         in(plan.revisions.empty() ? words::edition_based : words::edition_changed, issue_number(in, version));

@@ -150,11 +150,15 @@ strategy_part progress_part(const voice& in, const strategy_plan& plan) {
                 .missing = true,
                 .status = "overdue"};
         }
-        part.table.rows.push_back({number_cell(in, *one), with_note(project_cell(*one), origin_note(in, *one)),
-            with_note(
-                status_cell(in, one->status()), one->is_planned ? "" : std::string(in(words::document_not_selected))),
-            with_note(deadline, deadline_note(in, *one)), latest_news_cell(in, *one)});
+        part.table.rows.push_back(
+            {number_cell(in, *one), with_note(project_cell(*one), origin_note(in, *one, !plan.version)),
+                with_note(status_cell(in, one->status()),
+                    one->is_planned ? "" : std::string(in(words::document_not_selected))),
+                with_note(deadline, deadline_note(in, *one)), latest_news_cell(in, *one)});
     }
+    // In a row, a change from before the approval would read as a revision.
+    if (std::string changes = organisers_changes_text(in, plan); plan.version && !changes.empty())
+        part.notes.push_back(std::move(changes));
     const auto add_total = [&](std::string_view status, std::string_view name, std::uint64_t count) {
         part.totals.push_back({status, in(words::pair, name, in.number(count)), count});
     };

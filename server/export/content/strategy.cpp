@@ -397,6 +397,8 @@ strategy strategy_heading_of(const voice& in, const strategy_record& told) {
     all.title = in.text(told.title);
     all.held = in.text(told.paper.place);
     if (told.held > 0) all.held += (all.held.empty() ? "" : " · ") + in.date(told.held);
+    // A later version is dated by its approval, not by the first workshop.
+    if (told.plan.is_version && !told.plan.versions.empty()) all.held = due_text(in, told.plan.version->date);
     all.people = content::attendance_line(in, told, told.plan_attendance());
     if (told.is_sample) all.sample = in(words::sample);
     all.edition = edition_of(in, told);

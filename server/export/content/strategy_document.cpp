@@ -173,7 +173,9 @@ document_parts participants_chapter(const voice& in, const minutes& told, bool i
 }
 
 // The chapter of a vote that has a section.
-word chapter_of(const decision& of) {
+// A review has one chapter for its motions and its choice of new projects.
+word chapter_of(const minutes& told, const decision& of) {
+    if (!told.plan.review_of.code.empty() && purpose_of(of.plan) == vote_purpose::motion) return words::decided;
     if (of.role == item_role::election) return words::document_elections;
     switch (purpose_of(of.plan)) {
         case vote_purpose::motion: return words::document_resolutions;
@@ -231,7 +233,7 @@ document_parts results_chapters(
         {words::document_resolutions, words::document_elections, words::decided, words::document_polls}) {
         document_parts votes;
         for (const decision& one : told.decisions)
-            if (chapter_of(one).number == chapter.number && has_section(told, plan, one, kind) &&
+            if (chapter_of(told, one).number == chapter.number && has_section(told, plan, one, kind) &&
                 !is_behind_strategy(plan, one))
                 votes.push_back(kind == content::document_kind::minutes
                         ? vote_section(in, told, history, one, isolated(in.text(one.plan.title)), "")

@@ -135,6 +135,9 @@ strategy_slide request_slide(const voice& in, const strategy_plan& plan) {
         slide.figures.push_back(
             {still_needed_text(in, funding.needed, plan.money), std::string(in(words::funding_needed))});
         if (funding.requested > 0) slide.part.notes.push_back(unrequested_sentence(in, plan));
+        if (funding.committed_to_dropped > 0)
+            slide.part.notes.push_back(
+                in(words::funding_dropped, money_text(in, funding.committed_to_dropped, plan.money)));
         if (funding.surplus > 0) slide.part.notes.emplace_back(in(words::funding_surplus_is));
     }
     const std::vector<partner_request> money = money_requests(in, plan), help = help_requests(in, plan);
@@ -171,7 +174,11 @@ slide_outline strategy_outline_of(const voice& in, const minutes& told) {
     add(decision_slide(in, told, plan));
     for (std::size_t at = 0; at < plan.objectives.size(); ++at)
         if (plan.objectives[at].annulled.empty()) add(objective_slide(in, plan, plan.objectives[at], at + 1), true);
-    if (strategy_part part = revisions_part(in, plan); !part.table.rows.empty()) add({std::move(part)});
+    if (strategy_part part = revisions_part(in, plan); !part.table.rows.empty()) {
+        if (std::ranges::count(plan.decisions, review_outcome::joins, &review_decision::outcome) > 0)
+            part.notes.emplace_back(in(words::review_rule));
+        add({std::move(part)});
+    }
     add(timeline_slide(in, plan));
     add({budget_part(in, plan, budget_rows::objectives)});
     add(request_slide(in, plan));

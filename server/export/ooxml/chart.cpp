@@ -301,7 +301,7 @@ std::string trend_series(const result_chart& chart, std::size_t index, const cha
     bool is_whole = true;
     std::size_t first = 0, count = 0;
     const bool is_line = index == trend_chart::readings, is_revised = index == trend_chart::revised_targets;
-    const std::string target_place = chart.up.to < 10'000 ? "r" : "t", place = is_revised ? "b" : target_place;
+    const std::string target_place = chart.up.to < 10'000 ? "r" : "t", place = is_revised ? "l" : target_place;
     for (std::size_t row = 0; row < series.values.size(); ++row) {
         if (!series.values[row]) continue;
         if (count == 0) first = row + 2;
