@@ -187,7 +187,7 @@ test('after a review, the money adds up and the organisers’ later edits are th
     assert.match(shown, /Trade fair stand \| – \| 18,000 EUR \| Review participants/);
     assert.match(shown, /Trade fair stand \| 18,000 EUR \| 26,000 EUR \| Organisers/);
   }
-  assert.match(strategy, /added without a vote: 2.2, 2.4\. .*completed or changed: 1.1, 2.5\./);
+  assert.match(strategy, /organisers added: 2.2, 2.4\. .*completed or changed: 1.1, 2.5\./);
   assert.match(report, /25 factories were audited \/ 20 March 2025/);
   for (const route of ['progress.docx?report=1', 'strategy.docx?version=1'])
     assert.match(await text(route), /covers the original wording/);
@@ -237,4 +237,13 @@ test('sawt verify lists the totals, and says how far a document’s check code p
     ],
   );
   assert.match(String(verify()), /Not covered: \d+ later updates[^]*Version 2.*\n.*\n.*\n +Not verified/);
+});
+
+test('a decision that was accepted and later reversed is named as not followed', async (t) => {
+  const { workshop, text } = await open(t, 'reviewed_plan'),
+    { subject, date } = (await readRegister(workshop)).decisions.find(({ outcome }) => outcome === 'joins').decision,
+    overruled = /did not follow.*Trade fair stand/;
+  assert.doesNotMatch(await text('progress.docx'), overruled);
+  await record(workshop, { changes: changesOf({ subject, key: date }, { status: 'dropped' }) });
+  assert.match(await text('progress.docx'), overruled);
 });

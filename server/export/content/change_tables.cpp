@@ -134,6 +134,7 @@ strategy_part review_decisions_part(const voice& in, const strategy_plan& plan) 
             plain_cell(or_dash(review_votes_text(in, one))), plain_cell(one.check),
             {std::string(in(one.is_accepted ? words::review_accepted : words::review_declined)),
                 without_directions(in.translation(one.reason)), !one.is_accepted}});
+    if (std::string text = declined_decisions_text(in, plan); !text.empty()) part.notes.push_back(std::move(text));
     if (std::ranges::count(plan.decisions, review_outcome::joins, &review_decision::outcome) > 0)
         part.notes.emplace_back(in(words::review_rule));
     return part;
@@ -155,7 +156,10 @@ std::vector<const review_decision*> declined_decisions(const strategy_plan& plan
     std::vector<const review_decision*> all;
     for (const review_decision& one : plan.decisions) {
         std::erase_if(all, [&](const review_decision* earlier) { return earlier->subject == one.subject; });
-        if (!one.is_accepted) all.push_back(&one);
+        // What counts is the plan, because the organisers can accept a decision and reverse it later.
+        const bool is_active = std::ranges::any_of(planned_projects(plan),
+            [&](const plan_project* project) { return project->subject == one.subject && project->is_active(); });
+        if (is_active != one.goes_ahead) all.push_back(&one);
     }
     return all;
 }

@@ -70,6 +70,14 @@ std::string distance_text(const voice& in, const std::optional<rational>& share)
     return *share < 0 ? std::string(in(words::indicator_setback)) : in.percent(to_percent(*share));
 }
 
+std::string late_milestone_note(const voice& in, const plan_indicator& of, const indicator_assessment& against) {
+    if (of.kind != indicator_kind::milestone || against.verdict != indicator_verdict::met || !against.target ||
+        !of.latest)
+        return {};
+    const std::string& due = against.target->date;
+    return of.latest->date.substr(0, due.size()) > due ? std::string(in(words::target_met_late)) : "";
+}
+
 // Among several targets, the verdict names the one that it is about.
 std::string assessment_text(const voice& in, const indicator_assessment& of, std::size_t targets) {
     if (of.verdict == indicator_verdict::not_due && of.progress) return distance_text(in, of.progress);
@@ -154,9 +162,9 @@ strategy_cell assessment_cell(const voice& in, const strategy_plan& plan, const 
     const bool falls_short = is_shortfall(of.assessment) || (of.approved && is_shortfall(of.approved->assessment));
     if (plan.is_version || plan.today.empty() || (!of.latest && !falls_short && !plan.period)) return {};
     const std::string now = assessment_text(in, of.assessment, of.targets.size());
-    if (!of.approved) return {now, "", falls_short};
+    if (!of.approved) return {now, late_milestone_note(in, of, of.assessment), falls_short};
     const std::string approved = assessment_text(in, of.approved->assessment, of.approved->targets.size());
-    if (approved == now) return {now, "", falls_short};
+    if (approved == now) return {now, late_milestone_note(in, of, of.approved->assessment), falls_short};
     return {in(words::pair, in(words::target_approved), or_dash(approved)),
         in(words::pair, in(words::target_revised), or_dash(now)), is_shortfall(of.approved->assessment)};
 }

@@ -43,7 +43,7 @@ std::vector<partner_request> help_requests(const voice& in, const strategy_plan&
     std::vector<partner_request> all;
     for (const plan_objective& objective : plan.objectives)
         for (const plan_project& one : objective.projects)
-            if (one.is_active() && !one.with.empty())
+            if (one.is_active() && one.status() != project_status::done && !one.with.empty())
                 ask_partner(all, one.with, one, one.what.empty() ? in.text(objective.text) : one.what);
     return all;
 }

@@ -23,6 +23,15 @@ strategy_cell counted_cost_cell(const voice& in, const plan_project& of, const s
     return {of.is_active() ? known_cost_text(in, of.cost, money) : outside, counted_cost_note(in, of, money)};
 }
 
+// The day of a figure that is older than the report's period; otherwise "".
+std::string earlier_spending_day(const voice& in, const strategy_plan& plan, const plan_project& of) {
+    if (!of.spent || of.spending.empty() || !plan.period) return {};
+    const utc_seconds at = of.spending.back().at;
+    const std::string day =
+        to_iso(plan.period->issued ? at + plan.period->issued->utc_offset : in.local(at)).substr(0, 10);
+    return day < plan.period->from ? due_text(in, day) : "";
+}
+
 strategy_part spending_part(const voice& in, const strategy_plan& plan) {
     strategy_part part = table_part(in, words::spending,
         {words::number_sign, words::plan_project, words::plan_cost, words::spending_so_far}, {6, 44, 30, 20});
@@ -33,7 +42,8 @@ strategy_part spending_part(const voice& in, const strategy_plan& plan) {
             if (one.is_planned || (one.spent && (!one.is_void || one.approved)))
                 part.table.rows.push_back(
                     {number_cell(in, one), plain_cell(one.what), counted_cost_cell(in, one, plan.money),
-                        {one.spent ? money_text(in, rational(*one.spent), plan.money) : "", "", one.is_overspent()}});
+                        {one.spent ? money_text(in, rational(*one.spent), plan.money) : "",
+                            earlier_spending_day(in, plan, one), one.is_overspent()}});
     });
     part.table.layout = table_layout::list_with_total;
     part.table.amount_columns = 2;

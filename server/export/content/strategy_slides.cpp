@@ -75,6 +75,9 @@ strategy_slide objective_slide(
     part.paragraphs = {opening_paragraph(of.details.description)};
     part.notes = {of.is_dropped_by_room ? std::string(in(words::change_deselected))
                                         : joined_nonempty({vote_sentence(in, of), tie_sentence(in, of)}, " ")};
+    // Below the projects, the sentence must say that it is about the objective.
+    if (std::string& vote = part.notes.front(); !vote.empty())
+        vote = in(words::framework_outcome, in.number(number)) + " · " + vote;
     add_target_figures(in, of.details, slide);
     for (const plan_project& one : of.projects) {
         if (!one.is_planned) continue;

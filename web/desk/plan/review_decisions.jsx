@@ -25,10 +25,13 @@ const canAccept = ({ answers, objective }) => !answers || !!objective;
 /** A new project can win a place with few votes. The organisers accept such a one by itself. @param {Decision} decision */
 const lacksMajority = ({ goes_ahead, votes, ballots }) => goes_ahead && ballots > 0 && 2 * votes <= ballots;
 
+/** @param {Project} [project] */
+const isActive = (project) => !!project?.planned && project.status !== 'dropped';
+
 /** What accepting it would mean today. @param {Decision} decision @param {Project} [project] */
 function expectedOutcome({ answers, goes_ahead }, project) {
   if (answers && goes_ahead) return 'joins';
-  if (project?.planned && project.status !== 'dropped') return goes_ahead ? 'continues' : 'stops';
+  if (isActive(project)) return goes_ahead ? 'continues' : 'stops';
   return goes_ahead ? 'starts' : 'waits';
 }
 
@@ -71,6 +74,10 @@ function DecisionCard({ decision, record }) {
         <Note text={joinFacts(citationText(i18n, decision), isolated(recorded?.reason ?? ''))} />
         <Note class="warning" text={!canAccept(decision) && t('strategy_decision_no_objective')} />
         <Note class="warning" text={!recorded && lacksMajority(decision) && t('strategy_decision_minority')} />
+        <Note
+          class="warning"
+          text={state === 'accepted' && isActive(project) !== decision.goes_ahead && t('strategy_decision_reversed')}
+        />
         <Note class="warning" text={recorded && project?.overdue && t('strategy_decision_overdue')} />
         <ErrorText>{problem}</ErrorText>
       </div>
