@@ -64,7 +64,8 @@ TEST_CASE("what nobody has said yet is marked, and nothing is invented") {
 TEST_CASE("a day that stopped after the vote is worth printing") {
     const strategy plan = told("en", false);
     CHECK(plan.parts.at(1).table.rows.size() == 1);
-    CHECK(plan.parts.at(2).paragraphs == std::vector<std::string>{"60% of the points; 1 of 1 people gave it points"});
+    CHECK(plan.parts.at(2).paragraphs ==
+        std::vector<std::string>{"In the vote, 1 of 1 people gave it points (60% of the points)."});
 }
 
 TEST_CASE("paper has the letterhead that the agenda gives, and room for those who sign") {

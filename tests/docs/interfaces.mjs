@@ -85,7 +85,7 @@ export const closeReasons = () =>
 /** The allowed fields of each kind of object in an agenda. */
 export const agendaObjects = () =>
   find(
-    ['agenda', 'agenda_pictures', 'agenda_links', 'agenda_previous']
+    ['agenda', 'agenda_pictures', 'agenda_links', 'agenda_previous', 'agenda_review']
       .map((name) => read(`server/record/state/${name}.cpp`))
       .join(''),
     /(?:is_object_of\(\s*|agenda_members = )\{([^}]+)\}/g,

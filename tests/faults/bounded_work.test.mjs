@@ -21,7 +21,7 @@ const BODY = 1_000_000;
 const STEPS_PER_BYTE = 16;
 /** For pseudonyms, log entries and checkpoints, whatever the input. */
 const FIXED_HASHING = 16_384;
-/** An archive also hashes the files that it holds. */
+/** An archive also hashes the files that it holds, and the report across workshops replays all their logs. */
 const ARCHIVE_HASHING = 500_000;
 
 /** One letter, with its combining marks in the order that takes longest to sort. @param {number} bytes */
@@ -287,7 +287,8 @@ test('a request costs linear work, and none without a key or a card', async (t) 
           ...(body && { method: 'POST', body: JSON.stringify(body) }),
         };
         const send = async () => (await fetch(url, options)).arrayBuffer();
-        const fixed = admitted && path.endsWith('.zip') ? ARCHIVE_HASHING : FIXED_HASHING;
+        const fixed =
+          admitted && (path.endsWith('.zip') || path === '/api/projects.docx') ? ARCHIVE_HASHING : FIXED_HASHING;
         await measure(`${path} from ${sender}`, body ?? query, send, { admitted, fixed });
       }
   }

@@ -83,7 +83,16 @@ test('the sample agendas use every field of the schema', () => {
     option: items.at(-1).options,
   };
   // Sawt sets these itself, and a copy leaves them out on purpose.
-  const not_copied = ['rehearsal_of', 'from', 'runoff_of', 'based_on', 'translations', 'previous', 'head_count'];
+  const not_copied = [
+    'rehearsal_of',
+    'review_of',
+    'from',
+    'runoff_of',
+    'based_on',
+    'translations',
+    'previous',
+    'head_count',
+  ];
   for (const [name, all] of Object.entries(examples)) {
     const fields = Object.keys((schema.definitions[name] ?? schema).properties);
     const unused = fields.filter((field) => !not_copied.includes(field) && !all.some((one) => field in one));
