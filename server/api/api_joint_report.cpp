@@ -3,6 +3,7 @@
 
 #include "server/api/api_requests.hpp"
 #include "server/downloads/joint_report_file.hpp"
+#include "server/net/static_site.hpp"
 
 #include <algorithm>
 #include <chrono>

@@ -47,6 +47,17 @@ std::string word_blocks::word_cell(
         "fill"_a = fill.empty() ? "" : R"(<w:shd w:val="clear" w:color="auto" w:fill=")" + fill + "\"/>");
 }
 
+namespace {
+
+std::string run_properties_of(const paragraph_format& format) {
+    std::string letters = format.strong ? "<w:b/><w:bCs/>" : "";
+    if (format.struck) letters += "<w:strike/>";
+    if (format.missing) letters += R"(<w:color w:val="8A3F00"/><w:shd w:val="clear" w:color="auto" w:fill="FDF0D9"/>)";
+    return letters;
+}
+
+}  // namespace
+
 std::string word_blocks::paragraph(const std::string& text, const paragraph_format& format) const {
     // A whole text of the other direction has a paragraph of that direction, but stays on the side where its column
     // begins.
@@ -64,9 +75,7 @@ std::string word_blocks::paragraph(const std::string& text, const paragraph_form
     if (format.space_before > 0) xml += "<w:spacing w:before=\"" + std::to_string(format.space_before) + "\"/>";
     if (format.centred || (format.is_amount ? !rtl : rtl != is_rtl_))
         xml += format.centred ? R"(<w:jc w:val="center"/>)" : R"(<w:jc w:val="end"/>)";
-    std::string letters = format.strong ? "<w:b/><w:bCs/>" : "";
-    if (format.struck) letters += "<w:strike/>";
-    if (format.missing) letters += R"(<w:color w:val="8A3F00"/><w:shd w:val="clear" w:color="auto" w:fill="FDF0D9"/>)";
+    const std::string letters = run_properties_of(format);
     std::string runs;
     for (std::size_t start = 0, end = 0; end != std::string::npos; start = end + 1) {
         end = text.find('\n', start);

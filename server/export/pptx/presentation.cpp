@@ -201,9 +201,10 @@ public:
         for (std::size_t at = 0; at < slides; ++at) {
             const auto rows = pptx::rows_on_slide(part.table, at, slides);
             const std::string place = " (" + in_(words::n_of_m, in_.number(at + 1), in_.number(slides)) + ")";
-            std::string all = texts(slides > 1 ? part.title + place : part.title, {}, "") + shapes +
-                frame(part.title, table(part.table, rows, type), 11 + type.row_mm * std::ssize(rows),
-                    rest.y - slide_content.y);
+            std::string all = texts(slides > 1 ? part.title + place : part.title, {}, "");
+            all += shapes;
+            all += frame(part.title, table(part.table, rows, type), 11 + type.row_mm * std::ssize(rows),
+                rest.y - slide_content.y);
             add(all.append(footnote), content_links());
         }
     }
