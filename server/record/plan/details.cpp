@@ -32,17 +32,21 @@ void set_record_field(indicator_record& record, property field, const plan_value
     if (field == property::note) record.note = std::get<std::string>(value);
 }
 
-std::vector<indicator_record> read_records(const register_row& row, const register_reader& at, entry_number since) {
+std::vector<indicator_record> read_records(
+    const register_row& row, const register_reader& at, entry_number since, bool only_latest) {
     std::map<std::string_view, indicator_record> by_date;
-    for (const property field : {property::reading, property::women, property::reached, property::note})
-        for (const auto& [date, changes] : history_of(row, field)) {
-            const plan_change* change = at.find(changes);
-            if (!at.covers(date) || change == nullptr || is_cleared(change->value) || change->source->entry < since)
-                continue;
-            indicator_record& record = by_date[date];
-            record.date = date;
+    for (const property field : {property::reading, property::women, property::reached, property::note}) {
+        const property_history& history = history_of(row, field);
+        for (auto it = std::make_reverse_iterator(at.day.empty() ? history.end() : history.upper_bound(at.day));
+             it != history.rend(); ++it) {
+            const plan_change* change = at.find(it->second);
+            if (change == nullptr || is_cleared(change->value) || change->source->entry < since) continue;
+            indicator_record& record = by_date[it->first];
+            record.date = it->first;
             set_record_field(record, field, change->value);
+            if (only_latest && field != property::reached) break;
         }
+    }
     std::vector<indicator_record> records;
     records.reserve(by_date.size());
     for (auto& one : by_date) records.push_back(std::move(one.second));
@@ -86,11 +90,12 @@ register_reader before_later_clearing(const register_row& row, register_reader a
 }
 
 std::optional<plan_indicator> read_indicator(
-    const std::string& id, const register_row& row, const register_reader& at, bool has_readings) {
+    const std::string& id, const register_row& row, const register_reader& at, const detail_options& options) {
     const register_reader entered = at.not_before_creation(row);
     if (!entered.exists(row)) return std::nullopt;
     plan_indicator one = read_definition(id, row, entered);
-    if (has_readings) set_records(one, read_records(row, at, entered.readings_since(row)));
+    if (options.has_readings)
+        set_records(one, read_records(row, at, entered.readings_since(row), options.needs_only_latest));
     if (entered.day != at.day && one.records.empty()) return std::nullopt;
     return one;
 }
@@ -122,7 +127,7 @@ plan_details read_details(const register_subject& subject, const register_reader
         at.text(subject.own, property::start)};
     bool lacks_first = options.has_first_indicator;
     for (const auto& [id, row] : subject.indicators) {
-        auto one = read_indicator(id, row, before_later_clearing(row, at), options.has_readings);
+        auto one = read_indicator(id, row, before_later_clearing(row, at), options);
         if (id == first_indicator_id && (one || at.is_on(row, property::removed))) lacks_first = false;
         if (one) details.indicators.push_back(*std::move(one));
     }

@@ -8,6 +8,7 @@ namespace sawt::planning {
 struct detail_options {
     bool has_readings = true;
     bool has_first_indicator = false;  // the working group named one, so it exists without any field
+    bool needs_only_latest = false;    // of each indicator's numbers and notes, which is enough for its verdict
 };
 
 plan_details read_details(const register_subject& subject, const register_reader& at, const detail_options& options);

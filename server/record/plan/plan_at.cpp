@@ -148,15 +148,18 @@ private:
         return plan;
     }
 
-    void add_details(strategy_plan& plan, const register_reader& at, bool has_readings) const {
-        plan.added = read_strategy(all_, at, {has_readings});
+    void add_details(strategy_plan& plan, const register_reader& at, progress_detail progress) const {
+        const auto options = [&](bool has_first) {
+            return detail_options{progress >= progress_detail::latest, has_first, progress == progress_detail::latest};
+        };
+        plan.added = read_strategy(all_, at, options(false));
         for (plan_objective& objective : plan.objectives) {
             objective.details = {};
             if (objective.annulled.empty())
-                objective.details = read_details(subject_in(all_, content_target(objective)), at, {has_readings});
+                objective.details = read_details(subject_in(all_, content_target(objective)), at, options(false));
             for (plan_project& one : objective.projects)
                 one.details = one.is_planned
-                    ? read_details(subject_in(all_, one.subject), at, {has_readings, !one.sign.empty()})
+                    ? read_details(subject_in(all_, one.subject), at, options(!one.sign.empty()))
                     : plan_details();
         }
     }
@@ -173,7 +176,7 @@ private:
         apply_register_to_projects(plan,
             {all_, at, progress, approved, approved == nullptr || knows_all_results(),
                 run == nullptr ? 0 : run->since});
-        if (has_content_) add_details(plan, at, progress >= progress_detail::latest);
+        if (has_content_) add_details(plan, at, progress);
         plan.decisions = decisions_in(plan, all_, at);
         add_totals(plan);
         add_project_gaps(plan, state_);
