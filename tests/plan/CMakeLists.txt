@@ -12,3 +12,4 @@ foreach(name added_content attendance edited_content follow_up for_funder hidden
   set_tests_properties(plan_${name} PROPERTIES TIMEOUT 300
     ENVIRONMENT "SAWT_PROGRAM=$<TARGET_FILE:sawt>;SAWT_FAULT_SHIM=$<TARGET_FILE:fault_shim>")
 endforeach()
+set_tests_properties(plan_register_history plan_register_limits PROPERTIES TIMEOUT 900)  # sanitizers slow their long cases
