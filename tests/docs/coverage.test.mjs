@@ -71,9 +71,16 @@ test('log entry types', () => assertSame(sawt.entryTypes(), column(section('docs
 test('agenda fields', () => {
   const fieldsIn = (heading) => column(section('docs/agenda-format.md', heading));
   const tables = [
-    ...['## Top level', '## Groups', '## Settings', '## Letterhead', '## Branding', '## Images', '## Items'].map(
-      fieldsIn,
-    ),
+    ...[
+      '## Top level',
+      '## Groups',
+      '## Settings',
+      '## Reviews',
+      '## Letterhead',
+      '## Branding',
+      '## Images',
+      '## Items',
+    ].map(fieldsIn),
     fieldsIn('## Saving and reusing an agenda'),
     fieldsIn('### SWOT boards'),
     column(section('docs/voting-methods.md', '### Axes')),
