@@ -8,7 +8,7 @@ export const SUBJECTS = {
     from_nothing languages main_job prepare prepare_undo presenting templates`,
   present: `carrying closing_by_hand console_modes console_presenting day desk desk_rounds door ideas live_results main_job merging
     moving_on presenting project_grid reasons_and_numbers refusal_causes remote_qr sample wall workshop`,
-  plan: 'console_follow_up plan plan_choices plan_mode programme project_grid stage_follow_up',
+  plan: 'console_follow_up plan plan_choices plan_mode plan_review programme project_grid stage_follow_up',
   phone: `audience_questions ballot_encryption card_voting category_board closing_by_hand killed kinds languages links main_job meaning
     networks own_ways partly_told parts phone_drafts phone_following phone_forms reasons_and_numbers receipts secrecy slide_images
     survey_answering table_writing tablet verdicts voting workshop writing`,
