@@ -150,8 +150,8 @@ test('future dates, conflicts, and the order of versions and reports', async (t)
     for (const route of routes.split(' ')) assert.equal((await call(running, route)).status, status, route);
 });
 
-test('the numbers of rows, keys, projects, versions and reports', async (t) => {
-  const { accepts, acceptsAll, refuses } = await workshop(t),
+test('the numbers of rows, keys and projects', async (t) => {
+  const { acceptsAll, refuses } = await workshop(t),
     dayOf = (at) => new Date(Date.UTC(2020, 0, 1 + at)).toISOString().slice(0, 10),
     objective = 'objective/priorities/energy';
   /** @param {number} limit @param {(at: number) => object[]} changesAt */
@@ -172,6 +172,10 @@ test('the numbers of rows, keys, projects, versions and reports', async (t) => {
     /500/,
   );
   await assertLimit(100, (at) => changesOf({ subject: `added-${at}` }, { included: 'on', objective }));
+});
+
+test('the numbers of versions and reports', async (t) => {
+  const { accepts, refuses } = await workshop(t);
   for (const [limit, make] of [
     [50, approval],
     [200, report],
