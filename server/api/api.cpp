@@ -113,6 +113,8 @@ std::vector<route> api::route_table() {
         {get, workshop + "watch-links", editor, &api::list_watch_links},
         {post, workshop + "watch-links", editor, &api::add_watch_link},
         {post, workshop + "watch-links/revoke", editor, &api::revoke_watch_link},
+        {post, workshop + "assistant-link", facilitator, &api::add_assistant_link},
+        {post, workshop + "assistant-link/revoke", facilitator, &api::revoke_assistant_link},
         {post, workshop + "agenda.json", facilitator, &api::replace_agenda, {.when_stopped = true}},
         {post, workshop + "archive", facilitator, &api::set_archived, {.when_stopped = true}},
         {post, workshop + "unarchive", facilitator, &api::set_archived, {.when_stopped = true}},
@@ -124,7 +126,7 @@ std::vector<route> api::route_table() {
         {get, workshop + "images/*", anyone, &api::image, {.online = true}},
         {post, workshop + "hello", voter, &api::hello, {.online = true}},
         {post, workshop + "cast", voter, &api::cast, {.online = true}},
-        {get, workshop + "questions", organiser, &api::list_questions},
+        {get, workshop + "questions", team, &api::list_questions},
         {post, workshop + "questions", voter, &api::post_question, {.online = true}},
         {get, workshop + "cards", facilitator, &api::list_cards},
         {get, workshop + "results", onlooker, &api::results},
@@ -181,6 +183,10 @@ std::optional<net::response> api::check_role(route_role role, const net::request
     if (role == facilitator || role == organiser) {
         if (opens(asked, *host, role == facilitator ? core::role::facilitator : core::role::organiser))
             return std::nullopt;
+        return error(401, "wrong-key", asked);
+    }
+    if (role == assistant || role == team) {
+        if (opens(asked, *host, core::role::assistant) || (role == team && opens(asked, *host))) return std::nullopt;
         return error(401, "wrong-key", asked);
     }
     if (lacks_long_code(asked, *host) && (role == long_code || !opens(asked, *host)))

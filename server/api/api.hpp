@@ -78,6 +78,7 @@ private:
     route::handler joint_report, list_projects, update_project, revealed_results, get_strategy, update_strategy;
     route::handler get_register, update_register, list_decisions, record_decision;
     route::handler list_watch_links, add_watch_link, revoke_watch_link;
+    route::handler add_assistant_link, revoke_assistant_link;
     route::handler app_open, app_status, app_quit, app_backup, app_upload, app_check, app_restore, app_cancel;
 
     std::string workshop_list(const net::request& asked, const workspaces::access_link& caller) const;

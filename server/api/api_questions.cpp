@@ -10,7 +10,7 @@ namespace sawt::hall {
 void api::list_questions(const net::request& asked, room_host* host, const answer& done) {
     const entry_number after = number_in(asked.query, "after").value_or(0);
     host->query([done, after](room_queries& room) {
-        done(json_response(core::questions_page(room.visible_to(disclosure::audience::organiser), after)));
+        done(json_response(core::questions_page(room.visible_to(disclosure::audience::assistant), after)));
     });
 }
 

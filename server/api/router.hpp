@@ -21,7 +21,9 @@ enum class route_role : std::uint8_t {
     onlooker,     // a participant, or any key, which the handler checks
     organiser,    // the organiser's or the facilitator's key
     facilitator,
-    watcher,  // the token of a watch link, in the path
+    assistant,  // the assistant's or the facilitator's key
+    team,       // those, or the organiser's
+    watcher,    // the token of a watch link, in the path
 
     // These take the admin key, or an access link that covers the workshop in the path.
     reader,   // any link, or the organiser's or the facilitator's key

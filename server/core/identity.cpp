@@ -1,5 +1,7 @@
 #include "server/core/identity.hpp"
 
+#include "server/core/json_member.hpp"
+
 #include <sawt/canonical.hpp>
 #include <sawt/merkle.hpp>
 
@@ -110,6 +112,12 @@ std::string tablet_key(const workshop_keys& keys) {
     return text_of(std::span(whole).first<16>());
 }
 
+std::string assistant_key(const workshop_keys& keys) {
+    constexpr std::size_t key_chars = 22;
+    if (keys.assistant_link.empty()) return {};
+    return answer_to("assistant\n" + keys.facilitator + "\n" + keys.assistant_link, keys.secret).substr(0, key_chars);
+}
+
 std::string to_json_text(const workshop_keys& keys) {
     nlohmann::json text{{"facilitator", keys.facilitator}, {"stage", keys.stage}, {"organiser", keys.organiser},
         {"secret", keys.secret}, {"source", keys.source}};
@@ -137,6 +145,7 @@ std::optional<workshop_keys> read_keys(std::string_view json_text) {
     }
     if (const auto code = from->find("long_code"); code != from->end() && code->is_string())
         keys.long_code = code->get<std::string>();
+    keys.assistant_link = string_member(*from, "assistant_link");
     keys.changed = from->contains("changed");
     // Absent where an earlier version wrote them.
     if (const auto check = from->find("check"); check != from->end() && *check != check_of(keys)) return std::nullopt;
@@ -182,7 +191,15 @@ identity identity::with(const page_keys& fresh) const {
     return other;
 }
 
+identity identity::with_assistant_link(const std::string& id) const {
+    identity other = *this;
+    other.keys_.assistant_link = id;
+    return other;
+}
+
 bool identity::opens(role as, const shown_key& key) const {
+    if (as == role::assistant)
+        return key.is(keys_.facilitator) || (!keys_.assistant_link.empty() && key.is(assistant_key(keys_)));
     if (as == role::facilitator) return key.is(keys_.facilitator);
     if (as == role::stage) return key.is(keys_.stage) || key.is(keys_.facilitator);
     if (as == role::organiser) return key.is(keys_.organiser) || key.is(keys_.facilitator);

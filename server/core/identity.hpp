@@ -34,6 +34,7 @@ struct workshop_keys {
     bool changed = false;  // the first three, at the desk
     std::map<round_id, sealing_key> rounds{};  // of secret votes, until their ballots are opened
     std::string long_code{};                   // what the QR picture holds besides the six digits; "" for none
+    std::string assistant_link{};              // read here, and written with the workshop_metadata
 };
 
 // Those that open pages, and can be changed.
@@ -44,6 +45,9 @@ struct page_keys {
 // The key of the tablet that goes round: whoever votes on it is counted though the door is locked. Made of the secret,
 // so that a workshop of before has one too; it is another one once the keys were changed.
 std::string tablet_key(const workshop_keys& keys);
+
+// The key of the assistant's link; "" if there is none. Resetting the access keys changes it too.
+std::string assistant_key(const workshop_keys& keys);
 
 std::string to_json_text(const workshop_keys& keys);
 
@@ -96,6 +100,7 @@ public:
 
     // The same workshop, whose pages have other keys.
     identity with(const page_keys& fresh) const;
+    identity with_assistant_link(const std::string& id) const;
 
     // Whether it is a key of this role. A facilitator's key opens the organisers' downloads too.
     bool opens(role as, const shown_key& key) const;

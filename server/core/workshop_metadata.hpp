@@ -23,6 +23,7 @@ struct workshop_metadata {
     std::string workspace = default_workspace;
     std::string planned{};  // as "2027-03-15"; "" for none
     std::vector<watch_link> watch_links{};
+    std::string assistant_link{};  // its random id, from which its key is derived; "" for none
 
     const watch_link* find_watch_link(std::string_view token) const;
 };
@@ -33,7 +34,7 @@ workshop_metadata read_metadata(std::string_view secrets);
 // Returns the secrets unchanged if they cannot be read.
 std::string with_metadata(const std::string& secrets, const workshop_metadata& metadata);
 
-// For a workshop file. Workspaces and watch links belong to one server.
+// For a workshop file. Workspaces, watch links and the assistant's link belong to one server.
 std::string with_portable_metadata(const std::string& secrets, const std::string& workspace = default_workspace);
 
 }  // namespace sawt::core

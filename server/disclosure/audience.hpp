@@ -12,11 +12,15 @@ enum class audience : std::uint8_t {
     projector,
     facilitator,
     organiser,
-    watcher,  // has a watch link or a viewer's access link: knows what the public does, as the projector draws it
+    watcher,    // has a watch link or a viewer's access link: knows what the public does, as the projector draws it
+    assistant,  // knows what the public does, and what sorting ideas and moderating questions need
 };
 
 constexpr bool is_staff(audience who) { return who == audience::facilitator || who == audience::organiser; }
 constexpr bool is_participant(audience who) { return who == audience::voter || who == audience::tablet; }
+
+// The staff and their assistants.
+constexpr bool is_team(audience who) { return is_staff(who) || who == audience::assistant; }
 
 // The projector and the staff, who get what is needed to present a workshop.
 constexpr bool is_presenter(audience who) { return who == audience::projector || is_staff(who); }

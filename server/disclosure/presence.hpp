@@ -26,6 +26,16 @@ struct full_house {
     std::string from;           // come from this address
 };
 
+// What one console or assistant's page says that it is working on.
+struct work_report {
+    std::string role{};  // "facilitator" or "assistant"
+    std::string page{};  // a random id that the page chose
+    std::string task{};  // "sorting", "questions" or "paper"
+    std::string item{};
+    round_number round = 0;
+    std::string detail{};
+};
+
 // Counts by group are keyed by the group's id, "" for none.
 struct presence {
     std::uint64_t connected = 0;
@@ -45,6 +55,8 @@ struct presence {
     std::vector<std::array<std::uint32_t, 2>> walls;  // the width and height of each projector
     std::int64_t shown_ms = 0;                        // when their current view appeared
     std::int64_t last_ballot_ms = 0;                  // of the item on the projector; 0 if unknown
+
+    std::vector<work_report> work{};
 };
 
 }  // namespace sawt::disclosure

@@ -104,6 +104,11 @@ std::optional<core::workshop_keys> hall::take_secrets(room_host& host, const std
     if (std::tie(keys->facilitator, keys->stage, keys->organiser, keys->changed) !=
         std::tie(had.facilitator, had.stage, had.organiser, had.changed))
         take_keys(host, {keys->facilitator, keys->stage, keys->organiser});
+    if (keys->assistant_link != had.assistant_link) {
+        host.take_assistant_link(keys->assistant_link);
+        const std::lock_guard guard(lock_);
+        if (!host.is_dormant()) host.move_to(ways_to(host));
+    }
     return keys;
 }
 

@@ -93,11 +93,13 @@ std::vector<room::way_in> ways_in(const std::vector<entrance>& all, const std::s
             if (online.is_down) join["online"]["down"] = true;
             if (online.is_unconfirmed) join["online"]["unconfirmed"] = true;
         }
-        ways.push_back({host_of(one.url), join.dump(),
-            json{{"phone", pages.phone}, {"stage", pages.stage}, {"desk", pages.desk}, {"records", pages.records},
-                {"tablet", {{"url", tablet}, {"qr", qr_json(tablet)}}}, {"desk_qr", qr_json(pages.desk)},
-                {"hosts", hosts}}
-                .dump()});
+        json links{{"phone", pages.phone}, {"stage", pages.stage}, {"desk", pages.desk}, {"records", pages.records},
+            {"tablet", {{"url", tablet}, {"qr", qr_json(tablet)}}}, {"desk_qr", qr_json(pages.desk)}, {"hosts", hosts}};
+        if (!keys.assistant_link.empty()) {
+            const std::string url = one.url + "/desk/" + code + "?view=assistant#key=" + core::assistant_key(keys);
+            links["assistant"] = {{"id", keys.assistant_link}, {"url", url}, {"qr", qr_json(url)}};
+        }
+        ways.push_back({host_of(one.url), join.dump(), links.dump()});
     }
     return ways;
 }

@@ -261,6 +261,20 @@ void room_host::take_keys(const core::page_keys& fresh) {
     });
 }
 
+void room_host::take_assistant_link(const std::string& id) {
+    {
+        const std::scoped_lock lock(label_lock_);
+        identity_ = std::make_shared<const core::identity>(identity_->with_assistant_link(id));
+    }
+    asio::post(*cores_[home_], [self = shared_from_this()] {
+        if (!self->is_loaded_) return;
+        self->in_room([&] {
+            self->room_.take_assistant_link(self->identities()->keys().assistant_link);
+            self->speak();
+        });
+    });
+}
+
 std::shared_ptr<const core::workshop_metadata> room_host::metadata() const {
     const std::scoped_lock lock(label_lock_);
     return metadata_;

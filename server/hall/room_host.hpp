@@ -77,6 +77,7 @@ public:
     bool is_live_meeting() const;                              // it is no survey, and somebody is connected
     std::shared_ptr<const core::identity> identities() const;  // as they are now
     void take_keys(const core::page_keys& fresh);
+    void take_assistant_link(const std::string& id);
     std::shared_ptr<const core::workshop_metadata> metadata() const;
     void take_metadata(core::workshop_metadata stored);
     const note_signer& signer() const { return signer_; }  // of this workshop's log; never changes

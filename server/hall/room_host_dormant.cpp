@@ -34,6 +34,7 @@ void room_host::activate(std::vector<room::way_in> ways) {
         self->in_room([&] {
             const core::workshop_keys keys = self->identities()->keys();
             if (keys.changed) self->room_.take_keys({keys.facilitator, keys.stage, keys.organiser});
+            self->room_.take_assistant_link(keys.assistant_link);
             self->note_label();
             self->watch_log();
             self->room_.move_to(std::move(ways));

@@ -1,5 +1,7 @@
 #include "server/room/other_nodes.hpp"
 
+#include "server/core/work_reports.hpp"
+
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
@@ -7,9 +9,10 @@
 namespace sawt::room {
 
 std::string other_nodes::text_of(const core::presence& here, const core::round_id& watched) {
-    if (here.connected == 0 && here.walls.empty()) return {};
+    if (here.connected == 0 && here.walls.empty() && here.work.empty()) return {};
     return nlohmann::json{{"item", watched.first}, {"round", watched.second}, {"connected", here.by_group},
-        {"missing", here.missing_by_group}, {"behind", here.behind}, {"walls", here.walls}}
+        {"missing", here.missing_by_group}, {"behind", here.behind}, {"walls", here.walls},
+        {"work", core::work_json(here.work)}}
         .dump();
 }
 
@@ -26,6 +29,7 @@ void other_nodes::take(const std::vector<std::string>& texts) {
             said.at("behind").get_to(one.there.behind);
             for (const auto& wall : said.at("walls")) one.there.walls.push_back({wall.at(0), wall.at(1)});
             for (const auto& [group, people] : one.there.by_group) one.there.connected += people;
+            if (said.contains("work")) one.there.work = core::read_work(said["work"]);
             nodes_.push_back(std::move(one));
         } catch (const nlohmann::json::exception&) {
             continue;
@@ -38,6 +42,7 @@ core::presence other_nodes::beside(core::presence here, const core::round_id& wa
         here.connected += there.connected;
         here.behind += there.behind;
         here.walls.insert(here.walls.end(), there.walls.begin(), there.walls.end());
+        here.work.insert(here.work.end(), there.work.begin(), there.work.end());
         for (const auto& [group, people] : there.by_group) here.by_group[group] += people;
         // At a node that has not heard of this round yet nobody has voted in it.
         for (const auto& [group, people] : its_round == watched ? there.missing_by_group : there.by_group) {

@@ -18,7 +18,7 @@ const frame& question_feed::snapshot_for(core::role who) {
     const question_board& board = state_.questions();
     const disclosure::audience reader = core::audience_of(who);
     const std::pair version{
-        is_staff(reader) ? board.last_change() : board.last_public_change(), state_.stage().question};
+        is_team(reader) ? board.last_change() : board.last_public_change(), state_.stage().question};
     snapshot& kept = snapshots_[static_cast<std::size_t>(who)];
     if (kept.text == nullptr || kept.version != version)
         kept = {std::make_shared<const std::string>(core::questions_frame({state_, reader})), version};
@@ -47,7 +47,8 @@ void question_feed::note_command(const act& command) {
 }
 
 void question_feed::send_to_screens() {
-    for (const core::role to : {core::role::stage, core::role::facilitator, core::role::organiser})
+    for (const core::role to :
+        {core::role::stage, core::role::facilitator, core::role::organiser, core::role::assistant})
         out_.broadcast(to, "questions", snapshot_for(to));
 }
 

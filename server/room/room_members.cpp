@@ -159,6 +159,22 @@ void room::take_keys(const core::page_keys& fresh) {
     for (const auto& [id, lang] : old) send_away(id, "key-changed", lang);
 }
 
+void room::take_assistant_link(const std::string& id) {
+    if (id == who_is_who_.keys().assistant_link) return;
+    who_is_who_ = who_is_who_.with_assistant_link(id);
+    std::vector<std::pair<member_id, core::language>> assistants;
+    for (const auto& [client, who] : members_.all())
+        if (who.as == role::assistant) assistants.emplace_back(client, who.lang);
+    for (const auto& [client, lang] : assistants) send_away(client, "key-changed", lang);
+}
+
+void room::take_work(member_id from, const member& who, core::working report) {
+    if (who.as != role::facilitator && who.as != role::assistant)
+        return out_.reply(from, core::refused_frame("", "", {reason::not_allowed, "", {}}, who.lang));
+    members_.note_work(from, std::move(report.work));
+    broadcaster_.note_presence();
+}
+
 core::guest room::voter_as_guest(member& who, const core::wishes& wants) {
     core::guest guest;
     guest.participant = core::to_text(who.participant);
@@ -210,7 +226,7 @@ void room::welcome(member_id id, member& who, const core::wishes& wants, std::in
     const std::string pages = who.as == role::facilitator ? pages_for(who, in) : std::string{};
     core::guest guest;
     guest.as = who.as;
-    guest.join = in.join;
+    if (who.as != role::assistant) guest.join = in.join;
     guest.pages = pages;
     out_.welcome(id, who.as, welcome_of(who, std::move(guest), now_ms));
 }

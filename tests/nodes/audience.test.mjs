@@ -1,9 +1,12 @@
-// Voting cards and audience questions on two real nodes that share PostgreSQL.
+// Voting cards, assistants and audience questions on two real nodes that share PostgreSQL.
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 
-import { request } from '../support/http.mjs';
+import { assistantLink } from '../support/assistant.mjs';
+import { connect } from '../support/client.mjs';
+import { call, request } from '../support/http.mjs';
+import { until } from '../support/until.mjs';
 import { Databases } from './databases.mjs';
 import { deskAt, guest, startNodes, stopNodes } from './nodes.mjs';
 
@@ -43,6 +46,19 @@ test('of two phones that claim a card on two nodes at once, exactly one can vote
   }
   await desk.act('close', 'v');
   assert.equal((await read(nodes[0], 'results')).items[0].rounds[0].ballots, 20);
+});
+
+test('assistants see each other’s work across nodes, and revoking their link disconnects them on every node', async () => {
+  const places = nodes.map(({ ready }) => ({ listen: ready.listen, ...ready.workshops[0] })),
+    { id, key } = await assistantLink(places[0]),
+    statusAt = async (place) => (await call(place, 'questions', undefined, { key })).status;
+  await until('the other node knows the link', async () => (await statusAt(places[1])) === 200);
+  const assistants = await Promise.all(places.map((place) => connect(place, { role: 'assistant', key })));
+  assistants[1].send({ type: 'working', page: 'p', task: 'questions' });
+  await assistants[0].next(({ work }) => work?.[0].task === 'questions');
+  await call(places[0], 'assistant-link/revoke', { id });
+  for (const assistant of assistants) await assistant.next(({ reason }) => reason === 'key-changed');
+  assert.deepEqual(await Promise.all(places.map(statusAt)), [401, 401]);
 });
 
 test('a question and an upvote count once when they are sent again to another node after a kill', async (t) => {

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { after, before, describe } from 'node:test';
 
 import { chances } from '../kill/chance.mjs';
+import { assistantKey } from '../support/assistant.mjs';
 import { test } from '../support/long_cases.mjs';
 import { Server } from '../support/server.mjs';
 import { addLink, addWatchLink, addWorkspace, api } from '../workspaces/programme.mjs';
@@ -31,6 +32,11 @@ const CASES = [
     audiences: [...ROOM, ...LINKS],
     has_cards: seed % 2 === 0,
   },
+  {
+    secrets: ['unrevealed ballots', 'secret ballots', 'speaker notes', 'names'],
+    audiences: ['assistant'],
+    parts: ['priorities', 'election'],
+  },
   { secrets: ['card on a phone'], audiences: ['facilitator'], parts: [], has_cards: true },
   { secrets: ['card on the tablet'], audiences: ['facilitator'], parts: ['questions'], has_cards: true },
   { secrets: ['name behind a ballot'], audiences: ['facilitator'], parts: ['priorities'] },
@@ -41,8 +47,16 @@ const CASES = [
     parts: ['reasons'],
     saves_file: true,
   },
-  { secrets: ['plan drafts'], audiences: [...ROOM, ...LINKS.filter((link) => link !== 'viewer')], parts: ['drafts'] },
-  { secrets: ['unrevealed projects'], audiences: ['public', 'voter', 'tablet', ...LINKS], parts: ['projects'] },
+  {
+    secrets: ['plan drafts'],
+    audiences: [...ROOM, 'assistant', ...LINKS.filter((link) => link !== 'viewer')],
+    parts: ['drafts'],
+  },
+  {
+    secrets: ['unrevealed projects'],
+    audiences: ['public', 'voter', 'tablet', 'assistant', ...LINKS],
+    parts: ['projects'],
+  },
   {
     secrets: ['unrevealed ballots', 'pending questions', 'hidden answers', 'names'],
     audiences: ['public'],
@@ -72,6 +86,7 @@ before(async () => {
       'fixed watcher': (await addWatchLink(ready, made, { item: 'priorities' })).token,
       spare: (await addWatchLink(ready, made)).token,
     };
+    made.keys.assistant = await assistantKey({ listen: ready.listen, ...made });
     workshops.push({ ...made, links });
   }
   await Promise.all(servers.map((server) => server.kill()));

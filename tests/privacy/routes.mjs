@@ -49,6 +49,7 @@ const NEVER_SUCCEED = {
   app_open: 'exists only in the desktop app',
   connection_test: 'does not exist with a public URL',
   change_keys: 'would lock the audiences out, and answers {}',
+  revoke_assistant_link: 'would lock the assistant out, and answers {}',
   replace_agenda: 'is refused once someone has joined',
   update_strategy: 'answers only with a receipt; the day runs the same command on a socket',
   update_register: 'answers only with a receipt; the day runs the same command on a socket',

@@ -6,6 +6,7 @@ import { after, before, test } from 'node:test';
 import { upload } from '../images/client.mjs';
 import { hashOf, jpeg } from '../images/jpeg.mjs';
 import { nameOf, routes } from '../privacy/routes.mjs';
+import { assistantKey } from '../support/assistant.mjs';
 import { Connection } from '../support/client.mjs';
 import { request } from '../support/http.mjs';
 import { Server } from '../support/server.mjs';
@@ -31,6 +32,7 @@ const DECLARED = [
       POST details, POST projects, POST strategy, POST register, GET decisions, POST decisions,
       GET watch-links, POST watch-links, POST watch-links/revoke`),
   ],
+  [['assistant'], names('GET questions')],
   [['watcher'], ['GET /api/watch/*']],
   // For the admin key alone.
   [
@@ -43,7 +45,7 @@ const DECLARED = [
   [
     [],
     names(`POST agenda.json, POST archive, POST unarchive, POST keys, GET roster, POST roster, GET attendance.xlsx, POST images,
-      GET questions, GET cards, GET results, GET round, GET ballots, GET agenda.json, GET log.jsonl, GET log.csv`),
+      POST assistant-link, POST assistant-link/revoke, GET cards, GET results, GET round, GET ballots, GET agenda.json, GET log.jsonl, GET log.csv`),
   ],
 ];
 
@@ -68,6 +70,7 @@ before(async () => {
       'revoked viewer': await addLink(ready, 'viewer', own.id),
       'revoked director': await addLink(ready, 'viewer', 'all'),
     },
+    dropped_assistant = await assistantKey({ listen: ready.listen, ...first }),
     dropped = await addWatchLink(ready, first);
   for (const { id } of Object.values(revoked)) await api(ready, 'links/revoke', { id });
   workshop = { listen: ready.listen, ...(await server.workshops())[0] };
@@ -81,6 +84,9 @@ before(async () => {
     viewer: own.viewer.key,
     director: (await addLink(ready, 'viewer', 'all')).key,
     watcher: (await addWatchLink(ready, workshop)).token,
+    assistant: await assistantKey(workshop),
+    'other assistant': await assistantKey({ listen: ready.listen, ...elsewhere }),
+    'assistant of a revoked manager': dropped_assistant,
     'other manager': other.manager.key,
     'other viewer': other.viewer.key,
     'other watcher': (await addWatchLink(ready, elsewhere)).token,
@@ -160,7 +166,7 @@ async function firstMessage(target, hello) {
   return message;
 }
 
-test("no link opens a role of the workshop's socket", async () => {
+test("no link opens another role of the workshop's socket", async () => {
   for (const role of ['facilitator', 'stage', 'organiser']) {
     assert.equal((await firstMessage(workshop, { role, key: workshop.keys[role] })).role, role);
     for (const [name, key] of Object.entries(keys))
@@ -169,6 +175,18 @@ test("no link opens a role of the workshop's socket", async () => {
   // With a key, a voter is the shared tablet.
   for (const [name, key] of Object.entries(keys))
     assert.equal((await firstMessage(workshop, { role: 'voter', key })).reason, 'wrong-key', `${name} as the tablet`);
+});
+
+test("only the assistant's link opens the assistant's role", async () => {
+  for (const [name, key] of Object.entries({
+    ...keys,
+    none: '',
+    stage: workshop.keys.stage,
+    organiser: workshop.keys.organiser,
+  })) {
+    const { role, reason } = await firstMessage(workshop, { role: 'assistant', key });
+    assert.equal(role ?? reason, name === 'assistant' ? 'assistant' : 'wrong-key', name);
+  }
 });
 
 test('only a current watch link opens the watch socket, and never in another role', async () => {
