@@ -1,8 +1,9 @@
 // The facilitator's page. /desk/482913#key=… runs one workshop, /desk#key=… lists them and makes a new one,
 // and /workspace/ID#key=… does so for an access link. With ?view=projects, each shows the projects page.
+// With ?view=assistant and the assistant's key, it is the assistant's page.
 //
 // Hooks that tests and other programs may rely on. Some are in a menu or another closed <details>:
-//   [data-view]   on <body>: connecting, cockpit, ended, lobby, projects, stopped
+//   [data-view]   on <body>: connecting, cockpit, ended, lobby, projects, assistant, stopped
 //   [data-mode]   on <body>: prepare, present, results, plan. The address chooses it with ?mode=
 //   [data-editing] the item that Prepare shows; [data-save] whether it is saved
 //   [data-entry]  on <body>: the log's entry that this page has come to
@@ -19,7 +20,7 @@
 //                 Results: download-FORMAT, chart-png, chart-svg, chart-copy, save-head-count; cut-all, cut-groups, round-NUMBER, show-round, sort, privacy;
 //                 addresses, copy-PAGE, visit-PAGE, open-stage, open-wall, open-records, language, theme, full, keys, toggle-singles, dismiss, pane-NAME;
 //                 door-lock, door-unlock, late, late-sure, late-back, cover (with data-word), uncover, undo-cover;
-//                 sort-ideas, sort-join, sort-part, sort-part-text, sort-speak, sort-cover, sort-next, sort-back, sort-finish;
+//                 sort-ideas, sort-join, sort-new, sort-next, sort-cover, sort-undo, sort-finish, open-topic, save-topic, sort-part-text, flip-chart, carry-topics;
 //                 carry (what goes on the next ballot), carry-tick, carry-none, carry-all, carry-take, carry-pass; hands, tablet, cards; as-cards, as-cloud;
 //                 merge-skip; project-add, project-hide, project-show, project-save, project-restore, project-translate,
 //                 project-hide-answer, project-mine, project-theirs; links; conflict-mine, conflict-theirs, dismiss-wake,
@@ -42,7 +43,7 @@
 //                 Results: recorded-role, head-count
 //   [data-project] TABLE-NUMBER in the project grid and on the projects page; [data-answer] one of its answers, with data-gap, data-hidden
 //   [data-since]  while the stage is frozen: ballots that came since
-//   [data-idea]   a text in the hand of who sorts ideas; [data-term] a row beside it, with data-is (free, held, elsewhere), data-chosen
+//   [data-idea]   the board's current idea; [data-term] another idea; [data-topic] a topic, with data-count and data-similar
 //   [data-option], [data-group], [data-fact] (connected, behind, saving, link, latency), [data-dialog]
 
 import { words } from '#words/phone/scores+costs+plan+core+result+sheet+notices+notice_details+swot+pages+methods+wall+verbs+reasons+desk+start+samples+downloads+strategy';
@@ -51,12 +52,14 @@ import { nearestLang } from '../shared/language_choice.js';
 import { keyOfPage } from '../shared/page_keys.js';
 import { openStorage } from '../shared/storage.js';
 import { createTheme } from '../shared/theme.js';
+import { openAssistantPage } from './assistant/open_page.jsx';
 import { openConsole } from './shell/open_console.jsx';
 import { openStartPage } from './start/start_page.jsx';
 import { openWorkshopProjects } from './tracking/workshop_projects.jsx';
 
 const code = /^\/desk\/(\d{6})\/?$/.exec(location.pathname)?.[1];
-const key = keyOfPage();
+const view = new URLSearchParams(location.search).get('view');
+const key = keyOfPage(view === 'assistant' ? '/assistant' : '');
 const storage = openStorage('sawt.desk.');
 const theme = createTheme(storage);
 const i18n = createI18n(words);
@@ -75,7 +78,7 @@ addEventListener('click', ({ target }) => {
 });
 
 const root = /** @type {HTMLElement} */ (document.getElementById('page'));
-if (code && new URLSearchParams(location.search).get('view') === 'projects')
-  openWorkshopProjects({ root, code, key, i18n });
+if (code && view === 'projects') openWorkshopProjects({ root, code, key, i18n });
+else if (code && view === 'assistant') openAssistantPage({ root, code, key, i18n });
 else if (code) openConsole({ root, code, key, i18n, storage, theme });
 else openStartPage({ root, key, i18n, theme });

@@ -26,7 +26,7 @@ export async function fetchTally({ code, key, role }, { item, round }) {
  * @param {object} place
  * @param {string} place.code
  * @param {string} place.key
- * @param {'facilitator'|'stage'|'organiser'} place.role
+ * @param {'facilitator'|'stage'|'organiser'|'assistant'} place.role
  * @param {() => object} place.hello what else is said of this page
  * @param {(message: Message) => void} place.onMessage
  * @param {(state: import('./socket.js').State) => void} place.onState

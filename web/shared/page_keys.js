@@ -11,12 +11,12 @@ const offered = new Set();
 /** @param {string} path */
 const placeOf = (path) => path.replace(/\/$/, '');
 
-/** The key of this page, "" where there is none. */
-export function keyOfPage() {
+/** The key of this page, "" where there is none. @param {string} [view] tells pages with the same path apart */
+export function keyOfPage(view = '') {
   const { pathname, search, hash } = location,
     pasted = new URLSearchParams(hash.slice(1)).get('key'),
     given = pasted && cleanPasted(pasted),
-    place = placeOf(pathname);
+    place = placeOf(pathname) + view;
   if (given && given !== kept.get(place)) kept.set(place, given);
   // Where the browser keeps nothing, a reload needs the key in the address.
   if (given && kept.durable) history.replaceState(history.state, '', pathname + search);

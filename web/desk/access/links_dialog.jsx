@@ -2,13 +2,17 @@
 
 import { nearby } from '../../shared/page_keys.js';
 import { QrCode } from '../../stage/components/qr_code.jsx';
+import { InviteAssistant } from '../assistant/link_dialog.jsx';
+import { Banner } from '../components/banner.jsx';
 import { Button, CopyButton, ExternalLink } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { Dialog, confirmDialog, useClose } from '../components/dialog.jsx';
 import { SelectField } from '../components/fields.jsx';
 import { joinCode } from '../components/format.js';
 import { Menu } from '../components/menu.jsx';
+import { openTabletForm, paperOnlyButton } from '../paper/steps.js';
 import { createAdminApi } from '../start/admin_api.js';
+import { currentItem } from '../state/ui.js';
 import { AddressWarning } from './address_warning.jsx';
 import { changeKeys } from './new_keys.js';
 import { RemoteCode } from './remote_code.jsx';
@@ -78,9 +82,13 @@ export function LinksDialog() {
               <p>
                 <b>{t(`page_${name}`)}</b> <span class="small soft">{t(`page_${name}_is`)}</span>
                 {name === 'online' && join.online?.down && <span class="small wrong"> {t('online_is_down')}</span>}
-                <bdi class="address-url" dir="ltr">
-                  {url.split('#')[0]}
-                </bdi>
+                {url.includes('#') ? (
+                  <span class="address-url soft">{t('link_has_key')}</span>
+                ) : (
+                  <bdi class="address-url" dir="ltr">
+                    {url}
+                  </bdi>
+                )}
               </p>
               <CopyButton name={name} text={url} />
               <ExternalLink act={`visit-${name}`} label={t('visit')} href={name === 'online' ? url : nearby(url)} />
@@ -92,34 +100,39 @@ export function LinksDialog() {
             </p>
             <Button act="watch-links" label={t('watch_manage')} icon="eye" run={openWatchLinks} />
           </li>
+          <li class="address row">
+            <p>
+              <b>{t('assistant')}</b> <span class="small soft">{t('assistant_is')}</span>
+            </p>
+            <InviteAssistant />
+          </li>
           <RemoteCode />
         </ul>
       </div>
-      <p class="soft small">{t('keys_copied')}</p>
     </Dialog>
   );
 }
 
 /** The address is not written out: it holds a key, and the console may be mirrored to the projector. */
 export function TabletDialog() {
-  const { t, state } = useDesk(),
+  const desk = useDesk(),
+    { t, state, ui } = desk,
+    close = useClose(),
     tablet = state.pages?.tablet;
   if (!tablet) return null;
-  const { pathname, search, hash } = new URL(tablet.url);
+  const instead = state.room.voters > 0 && paperOnlyButton(desk, currentItem(state, ui));
   return (
     <Dialog name="tablet" title={t('tablet_title')}>
       <p>{t('tablet_text')}</p>
+      {instead && (
+        <Banner text={t('tablet_not_for_outage')} list={[{ ...instead, run: () => (close(), instead.run()) }]} />
+      )}
       <AddressWarning />
       <div class="tablet-qr">
         <QrCode qr={tablet.qr} label={t('tablet_qr')} />
       </div>
       <div class="row">
-        <Button
-          act="slips"
-          label={t('tablet_here')}
-          icon="out"
-          run={() => open(pathname + search + hash, '_blank', 'noopener')}
-        />
+        <Button act="slips" label={t('tablet_here')} icon="out" run={() => openTabletForm(state)} />
         <CopyButton name="tablet" text={tablet.url} />
       </div>
     </Dialog>

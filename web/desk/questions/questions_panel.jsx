@@ -77,10 +77,12 @@ function Moderation() {
   }
   return (
     <>
-      <div class="qa-switches small" role="group" aria-label={t('qa_mode')}>
-        {modeSwitch('qa_accepting', 'closed')}
-        {stage.questions !== 'closed' && modeSwitch('qa_approve_first', 'open')}
-      </div>
+      {desk.role === 'facilitator' && (
+        <div class="qa-switches small" role="group" aria-label={t('qa_mode')}>
+          {modeSwitch('qa_accepting', 'closed')}
+          {stage.questions !== 'closed' && modeSwitch('qa_approve_first', 'open')}
+        </div>
+      )}
       <Segmented
         label={t('qa_filter')}
         list={STATES.map((each) => ({
@@ -92,13 +94,15 @@ function Moderation() {
         }))}
       />
       <div class="qa-tools">
-        <Button
-          act={is_projected ? 'qa-leave' : 'qa-project'}
-          label={t(is_projected ? 'qa_leave' : 'qa_project')}
-          icon="wall"
-          tone="quiet"
-          run={() => perform({ do: 'show', view: !is_projected ? 'questions' : stage.item ? 'item' : 'join' })}
-        />
+        {desk.role === 'facilitator' && (
+          <Button
+            act={is_projected ? 'qa-leave' : 'qa-project'}
+            label={t(is_projected ? 'qa_leave' : 'qa_project')}
+            icon="wall"
+            tone="quiet"
+            run={() => perform({ do: 'show', view: !is_projected ? 'questions' : stage.item ? 'item' : 'join' })}
+          />
+        )}
         <Button
           act="qa-reorder"
           label={t('qa_reorder')}
@@ -152,7 +156,9 @@ function Question({ question, text, votes, state, has_left }) {
       </p>
       <div class="qa-actions" role="group" aria-labelledby={`question-${question}`}>
         <Button act="qa-approve" label={t('qa_approve')} off={state === 'approved'} run={() => moderate('approved')} />
-        <Button act="qa-show" label={t('qa_show')} on={is_projected} off={state === 'hidden'} run={show} />
+        {desk.role === 'facilitator' && (
+          <Button act="qa-show" label={t('qa_show')} on={is_projected} off={state === 'hidden'} run={show} />
+        )}
         <Button
           act="qa-answered"
           label={t('qa_answered')}
