@@ -273,7 +273,7 @@ inEachEngine(
       await isAccessible(desk);
       await desk.closes();
       await desk.presses('sort-ideas');
-      await desk.page.press('Control+Enter'); // accepts every suggestion
+      await desk.makesTopic(['skilled workers', 'skilled worker']);
       await desk.sees(
         'only the two strengths are merged',
         () => document.querySelectorAll('.category-board li').length === 4,

@@ -8,7 +8,7 @@ import { test } from 'node:test';
 import { compareRounds } from '../../web/recount/compare.js';
 import { replay } from '../../web/recount/replay.js';
 import { settle, violationsWherePossible } from './room/axe.mjs';
-import { byKeys, opensDay, optionsOn, textsOf } from './room/day.mjs';
+import { byKeys, opensDay, optionsOn } from './room/day.mjs';
 import { Phone } from './room/people.mjs';
 import { few } from './room/sampling.mjs';
 import { facilitator, inEachEngine } from './room/suite.mjs';
@@ -20,16 +20,10 @@ const downloads = ['report.html', 'plan.docx', 'log.xlsx', 'log.csv', 'log.jsonl
 
 /** Puts the two that say the same into one stack, by keys alone. */
 async function joinsTwins(desk, stage) {
-  const inHand = async () => (await textsOf(desk.page, '[data-idea] bdi'))[0].replace(/[\u2066-\u2069]/g, '');
   await desk.keyUntil({ key: ' ', code: 'Space', stays: true }, () =>
     desk.page.eval(() => !!document.querySelector('[data-dialog="sort"]')),
   );
-  await desk.listsAllIdeas();
-  for (let left = ideas.length; !twins.includes(await inHand()); left--) {
-    assert.ok(left > 0, 'one of the twins comes up');
-    await desk.page.press('Enter');
-  }
-  await desk.page.press('Shift+Enter'); // the likest stands first
+  await desk.makesTopic(twins);
   await stage.sees('two ideas are one stack', () => document.querySelectorAll('.card[data-pile]').length === 1);
   await desk.page.press('Escape');
 }

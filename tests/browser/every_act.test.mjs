@@ -68,6 +68,9 @@ async function live(t) {
   const written = groups.flatMap((group, i) => (i === 4 ? [] : ballotOf(`voter ${i}`, group, texts).words));
   await byWire.act('merge', { item: texts.id, options: [word, written.find((other) => other !== word)] });
   await byWire.act('part', { item: texts.id, options: [word] });
+  await byWire.act('flipchart', { item: texts.id, options: ['From paper'] });
+  await byWire.act('sort', { item: texts.id, options: [word, 'From paper'], what: { topic: 'a', new: true } });
+  await byWire.act('retitle', { item: texts.id, what: { topic: 'a', title: 'A topic' } });
   await byWire.act('cover', { item: texts.id, word, text: { en: 'It names somebody' } });
   await byWire.act('lock');
   await byWire.act('unlock');
@@ -95,6 +98,9 @@ async function live(t) {
   await byWire.act('open', { item: 'tied' });
   for (const [at, { id }] of sides.entries()) crowd[at + 1].cast('tied', { choice: id });
   await Promise.all(crowd.slice(1).map((voter) => voter.settled()));
+  await byWire.act('paper', { item: 'tied', mode: 'mixed' });
+  const papers = [{ choice: 'a' }, { choice: 'b' }, { spoiled: true }].map((ballot) => ({ ballot }));
+  await byWire.act('pile', { item: 'tied', pile: 'p', state: 'added', count: 3, papers });
   await byWire.act('close', { item: 'tied' });
   await byWire.act('tiebreak', { item: 'tied', options: ['b'] });
   await byWire.act('role', { item: 'tied', role: 'election' });
@@ -135,7 +141,7 @@ inEachEngine(
       const happened = new Set(recount(log).entries.map(({ type }) => type));
       assert.deepEqual(
         acts.filter((act) => !happened.has(act)),
-        ['cards', 'reissue', 'revoke'], // these need a workshop with voting cards: check_cards.test.mjs
+        ['cards', 'reissue', 'revoke', 'card_mode'], // these need voting cards: check_cards and plan/paper_ballots
         'each act of the log is tried here',
       );
       const whole = [...plan.items, { id: 'swot' }, { id: 'tied' }, { id: 'size' }].map(({ id }) => [id, true]);

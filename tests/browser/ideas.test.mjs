@@ -1,4 +1,4 @@
-// What is missing? The room writes ideas, the wall fills with closed envelopes, one key opens them, and a person joins what means the same.
+// What is missing? The room writes ideas, the wall fills with closed envelopes, one key opens them.
 
 import assert from 'node:assert/strict';
 import { mkdirSync } from 'node:fs';
@@ -7,11 +7,9 @@ import { test } from 'node:test';
 
 import { FREELY_WORDED } from '../../web/test/unit/sample_ideas.js';
 import { top } from '../support/packages.mjs';
-import { until } from '../support/until.mjs';
 import { settle, violations } from './room/axe.mjs';
-import { byKeys, optionsOn } from './room/day.mjs';
 import { Desk, Phone, Stage } from './room/people.mjs';
-import { few, sampled } from './room/sampling.mjs';
+import { few } from './room/sampling.mjs';
 import { onlyInChromium } from './room/skipped_checks.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
@@ -33,10 +31,9 @@ const agenda = {
     { id: 'first', kind: 'vote', title: 'ما أولوياتنا؟', method: 'dots', params: { dots: 5 }, carries: 'ideas' },
   ],
 };
-const [people, stacks] = [30, 12];
+const people = 30;
 const all = FREELY_WORDED.flat();
 const ideas = [...all, ...Array.from({ length: 60 - all.length }, (_, at) => `فكرة أخرى ${at + 1}`)]; // the last ones are samples too
-const twinsOf = (text) => FREELY_WORDED.slice(0, stacks).find((same) => same.includes(text)) ?? [text];
 
 /** 60 ideas of 30 people, closed. */
 async function written(t, place, texts = ideas) {
@@ -50,44 +47,6 @@ async function written(t, place, texts = ideas) {
   return { running, byWire, stage };
 }
 
-/** The table on which ideas are joined, as a person sees it. */
-const table = (desk) =>
-  desk.page.eval(() => {
-    const rows = [...document.querySelectorAll('.merge-row')];
-    const plain = (node) => node.textContent.replace(/[\u2066-\u2069]/g, '');
-    return {
-      hand: [...document.querySelectorAll('[data-idea] bdi')].map(plain),
-      rows: rows.map((row) => ({ text: plain(row.querySelector('bdi')), is: row.dataset.is })),
-      more: rows.map((row) => plain(row.querySelector('.small')).split(' · ').slice(1)),
-      chosen: rows.findIndex((row) => 'chosen' in row.dataset),
-      far: document.querySelector('.merge-progress').textContent,
-    };
-  });
-
-async function sits(desk) {
-  await desk.selects('ideas');
-  await new Promise((done) => setTimeout(done, 350)); // an earlier J would make this one a bounce
-  await desk.page.press('j');
-  await desk.listsAllIdeas();
-}
-
-/** Moves to a row with the arrow keys and joins it. */
-async function joins(desk, text) {
-  const { rows, chosen } = await table(desk),
-    to = rows.findIndex((row) => row.text === text);
-  for (let at = chosen; at !== to; at += Math.sign(to - at)) await desk.page.press(to > at ? 'ArrowDown' : 'ArrowUp');
-  await desk.page.press('Shift+Enter');
-}
-
-/** All stacks of two and more that a desk shows. */
-async function stacksAt(desk) {
-  const { hand, rows, more } = await table(desk);
-  return [hand, ...rows.map(({ text, is }, at) => (is === 'free' ? [text, ...more[at]] : []))]
-    .filter((stack) => stack.length > 1)
-    .map((stack) => stack.sort())
-    .sort();
-}
-
 inEachEngine(
   'a room that writes ideas',
   (place) => {
@@ -97,62 +56,19 @@ inEachEngine(
       assert.deepEqual(await violations(page), [], lang);
     }
 
-    test('sees an envelope for each ballot and the cards in them, which a person joins by keyboard alone', async (t) => {
-      const { byWire, stage, running } = await written(t, place);
+    test('sees an envelope for each ballot and the cards in them', async (t) => {
+      const { byWire, stage } = await written(t, place);
       await stage.sees('30 envelopes', () => document.querySelectorAll('.envelope').length === 30);
       await stage.sees('when the last one came', () =>
         /\u0642\u0628\u0644|\u0627\u0644\u0622\u0646/.test(document.querySelector('.standing')?.textContent),
       );
       await isClean(stage);
 
-      const desk = await Desk.open(await place.context(t), running);
       await byWire.act('close', { item: 'ideas' });
       assert.equal(await stage.page.eval(() => document.querySelectorAll('.card').length), 0);
       await byWire.act('reveal', { item: 'ideas' });
       await stage.sees('a card for each idea', () => document.querySelectorAll('.card').length === 60);
-
-      await sits(desk);
-      await isClean(desk);
-      const made = new Set();
-      for (let taken = 0; made.size < stacks; taken += 1) {
-        assert.ok(taken < 60, 'each idea is in the hand once at most');
-        const { hand } = await table(desk);
-        for (const twin of twinsOf(hand[0]).filter((text) => text !== hand[0])) {
-          await joins(desk, twin);
-          made.add(twinsOf(twin));
-        }
-        if (made.size < stacks) await desk.page.press('Enter');
-      }
-      await stage.sees('12 stacks', () => document.querySelectorAll('.card[data-pile]').length === 12);
-      const last = await table(desk);
-      await desk.page.press('Backspace');
-      assert.equal((await table(desk)).hand.length, last.hand.length - 1);
-      await stage.sees(
-        'one text more stands alone',
-        (wanted) => document.querySelectorAll('.card').length === wanted,
-        60 - FREELY_WORDED.slice(0, stacks).flat().length + stacks + 1,
-      );
-
-      while ((await table(desk)).hand.length > 0) await desk.page.press('Enter');
-      await desk.page.press('Enter');
-      await desk.sees(
-        'the desk asks what goes on the ballot',
-        () => !document.querySelector('dialog[open]') && !!document.querySelector('[data-act="carry-take"]'),
-      );
-      const { goesOn } = byKeys(desk, stage);
-      await goesOn({ item: 'first' });
-      await goesOn({ status: 'open' });
-      assert.equal((await optionsOn(desk)).length, stacks);
-
-      await byWire.act('show', { item: 'ideas' });
-      await stage.shows({ item: 'ideas' });
-      for (const lang of sampled(['en', 'fr', 'es'], ['fr'])) {
-        await desk.setsLanguage(lang);
-        await stage.setsLanguage(lang);
-        await sits(desk);
-        for (const person of [desk, stage]) await isClean(person, lang);
-        await desk.page.press('Escape');
-      }
+      await isClean(stage);
     });
 
     test('sees merged cards fill the screen in large type, with each badge below its text', async (t) => {
@@ -244,40 +160,6 @@ inEachEngine(
       await desk.sees('20 of 320 have no room', () =>
         /\b20\b/.test(document.querySelector('[data-part="untold"]:not([hidden])')?.textContent),
       );
-    });
-
-    test('has the same stacks at two desks that join and part at the same moment', async (t) => {
-      const { byWire, running } = await written(t, place);
-      await byWire.act('close', { item: 'ideas' });
-      const desks = [
-        await Desk.open(await place.context(t), running),
-        await Desk.open(await place.context(t), running),
-      ];
-      for (const desk of desks) await sits(desk);
-      // Both have the same idea in the hand; one joins from the top of the list, the other from its end.
-      await desks[1].page.press('End');
-      const merge = 'Shift+Enter',
-        keys = [merge, merge, 'Backspace', merge, 'Enter', merge, merge, 'Backspace', merge];
-      await Promise.all(
-        desks.map(async ({ page }, at) => {
-          for (const key of keys) {
-            await page.press(key);
-            if (at === 1 && key === merge) await page.press('ArrowUp');
-          }
-        }),
-      );
-      // The server's word is the last one; it tells texts as they are counted, so the sizes are compared.
-      const told = () =>
-        byWire.connection.messages.findLast(({ type, items }) => type === 'change' && items.length > 0);
-      const sizes = (stacks) =>
-        stacks
-          .map(({ length }) => length)
-          .sort()
-          .join();
-      await until('both desks have the stacks that the server has', async () => {
-        const [one, other] = [await stacksAt(desks[0]), await stacksAt(desks[1])];
-        return one.length > 0 && one.join() === other.join() && sizes(one) === sizes(told().items[0].rounds[0].stacks);
-      });
     });
   },
   few('chromium'),

@@ -16,7 +16,7 @@ inEachEngine('the sample workshop', (place) => {
     ['en', false],
     ['ar', true],
   ])
-    test(`reaches its plan within 29 presses of Space, merging by ${merges ? 'Ctrl+Enter' : 'Space'} (${lang})`, async (t) => {
+    test(`reaches its plan within 29 presses of Space, sorting ${merges ? 'partly by hand' : 'by Space'} (${lang})`, async (t) => {
       const running = await server(t, null),
         context = await place.context(t),
         desk = await openStartPage(context, running, lang);
@@ -28,8 +28,7 @@ inEachEngine('the sample workshop', (place) => {
 
       const presses = await leadSample(desk, stage, async ({ act }) => {
         if (act !== 'merging' || !merges) return;
-        await desk.page.press('Control+Enter');
-        await desk.sees('nothing is left to merge', () => !document.querySelector('[data-suggested]:checked'));
+        await desk.makesTopic([TOPICS[0].wordings[0][1][lang]]);
       });
       assert.ok(presses <= 29, `${presses} presses`);
       const held = (await facilitator(t, running)).welcome.workshop.items;

@@ -122,8 +122,7 @@ async function ideasToPlan(context, server, lang) {
     shots.push((await stage.page.screenshot()).toString('base64'));
   }
   await leadSample(desk, stage, async ({ act, item }) => {
-    if (act === 'merging') await desk.page.press('Control+Enter');
-    if (act === 'merging' || ['next sample-priorities', 'carry sample-groups'].includes(`${act} ${item}`))
+    if (act === 'carry-topics' || ['next sample-priorities', 'carry sample-groups'].includes(`${act} ${item}`))
       await photograph();
   });
   await photograph();

@@ -5,9 +5,9 @@ export const SUBJECTS = {
   start: `before_the_day beyond_the_room desktop_app first_run from_nothing join_address main_job programme sample start_page
     templates workspaces`,
   prepare: `before_the_day cards_console console_modes console_presenting console_settings console_survey deck_import first_run
-    from_nothing languages main_job prepare prepare_undo presenting templates`,
-  present: `carrying closing_by_hand console_modes console_presenting day desk desk_rounds door ideas live_results main_job merging
-    moving_on presenting project_grid reasons_and_numbers refusal_causes remote_qr sample wall workshop`,
+    from_nothing languages main_job meeting_rules prepare prepare_undo presenting templates`,
+  present: `assistant carrying closing_by_hand console_modes console_presenting day desk desk_rounds door ideas live_results main_job idea_board
+    moving_on paper_ballots presenting project_grid reasons_and_numbers refusal_causes remote_qr sample wall workshop`,
   plan: 'console_follow_up plan plan_choices plan_mode plan_review programme project_grid stage_follow_up',
   phone: `audience_questions ballot_encryption card_voting category_board closing_by_hand killed kinds languages links main_job meaning
     networks own_ways partly_told parts phone_drafts phone_following phone_forms reasons_and_numbers receipts secrecy slide_images
@@ -15,7 +15,7 @@ export const SUBJECTS = {
   projector: `audience_questions category_board chart_images charts counting_up day gliding ideas live_results main_job meaning
     partly_told pictures plan reasons_and_numbers slide_images stage_follow_up stage_text tables templates verdicts wall workshop`,
   results:
-    'chart_images console_modes every_act main_job meaning merging result_notes secrecy sharing verdicts verify_now',
+    'chart_images console_modes every_act main_job meaning idea_board result_notes secrecy sharing verdicts verify_now',
   verification: 'check check_cards compare every_act plan_choices receipts verify_now',
   exports: 'every_voice main_job meaning plan plan_mode secrecy sharing take_home take_home_verdicts verdicts',
   plain: 'plain plain_layout',
@@ -53,8 +53,12 @@ export const AREAS = [
   [under('web', 'shared build pack.mjs package.json package-lock.json .npmrc'), 'cli docs', '*'],
   [['web/desk'], 'docs', 'start prepare present plan results every_page'],
   [under('web/desk', 'start workspaces'), 'docs', 'start every_page'],
-  [under('web/desk', 'prepare editor checklist paste translations deck settings'), 'docs', 'prepare every_page'],
-  [under('web/desk', 'present merge ideas questions reasons'), 'docs', 'present every_page'],
+  [
+    under('web/desk', 'prepare editor checklist meeting paste translations deck settings'),
+    'docs',
+    'prepare every_page',
+  ],
+  [under('web/desk', 'present assistant board ideas paper questions reasons'), 'docs', 'present every_page'],
   [under('web/desk', 'plan projects tracking'), 'docs', 'plan every_page'],
   [['web/phone'], 'cli docs', 'phone every_page'],
   [['web/stage'], 'docs', 'projector every_page'],

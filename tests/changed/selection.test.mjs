@@ -26,9 +26,9 @@ test('tests/changed/areas.mjs names every browser test file and source folder, a
 });
 
 test('the longest matching path decides', () => {
-  assert.ok(select(['web/desk/new/a.jsx']).browser.includes('merging'));
+  assert.ok(select(['web/desk/new/a.jsx']).browser.includes('idea_board'));
   const { browser } = select(['web/desk/start/a.jsx']);
-  assert.ok(browser.includes('start_page') && !browser.includes('merging'));
+  assert.ok(browser.includes('start_page') && !browser.includes('idea_board'));
 });
 
 test('a test selects itself unless it was deleted, and a helper selects its users', () => {

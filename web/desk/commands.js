@@ -7,8 +7,12 @@ import { isByTables } from '../shared/projects.js';
 import { standingRound } from '../shared/result.js';
 import { isSealed } from '../shared/secrecy.js';
 import { itemsInOrder } from '../shared/store.js';
+import { hasBoard } from './board/rules.js';
 import { createCarrying } from './ideas/carry_commands.js';
+import { topicsStep } from './ideas/merge_step.js';
 import { removeOptionsCommand } from './ideas/remove_options.js';
+import { opensOnPaper, uncountedPapers, usesPaper } from './paper/rounds.js';
+import { paperStep } from './paper/steps.js';
 import { upcomingStep } from './present/next_step.js';
 import { sampleStep } from './sample/steps.js';
 import { asksBeforeClosing, pollLeftBehind } from './state/closing.js';
@@ -18,7 +22,6 @@ import {
   ARMED_MS,
   ARMED_WARNING_MS,
   canLock,
-  canSort,
   currentItem,
   hasPlan,
   isArmed,
@@ -81,9 +84,12 @@ export function createCommands(desk, dialogs) {
       const title = desk.i18n.pick(source?.title).text;
       return desk.notices.refuse(source ? desk.i18n.t('waits_open', { title }) : desk.i18n.t('waits_deleted'));
     }
+    const is_on_paper = opensOnPaper(desk.state, item);
+    if (is_on_paper && !usesPaper(item) && !(await desk.perform({ do: 'paper', item: item.id, mode: 'only' })).done)
+      return;
     closePollBefore(item);
     const answer = await send({ do: 'open', item: item.id }, null);
-    if (answer.done && item.status === 'waiting' && item.seconds)
+    if (answer.done && item.status === 'waiting' && item.seconds && !is_on_paper)
       desk.perform({ do: 'countdown', item: item.id, seconds: item.seconds, then: item.then ?? 'warn' });
   }
 
@@ -106,6 +112,7 @@ export function createCommands(desk, dialogs) {
   async function close(item, finish = closeNow) {
     if (item.status !== 'open' || desk.pending('close', item.id)) return;
     if (isSurvey(desk.state)) return dialogs.endSurvey();
+    if (uncountedPapers(item) > 0) return dialogs.unfinishedPiles(item);
     if (isCollecting(item, desk.clock()) || (promisesToCollect(item) && desk.pending('countdown', item.id))) return;
     const armed_ms = hasTooFewToClose(desk.state, item) ? ARMED_WARNING_MS : ARMED_MS;
     if (!isArmed(desk.ui, item, desk.clock()) && asksBeforeClosing(desk.state, item))
@@ -143,24 +150,31 @@ export function createCommands(desk, dialogs) {
 
   /** Of a secret vote there is nothing to show before it is closed; a key that was pressed gets the reason. @param {Item} item */
   function reveal(item) {
-    if (!item.revealed && isSealed(item)) return desk.notices.refuse(desk.i18n.t('secret_reveal'));
+    if (!item.revealed && isSealed(item)) return void desk.notices.refuse(desk.i18n.t('secret_reveal'));
     return desk.perform({ do: item.revealed ? 'hide' : 'reveal', item: item.id });
   }
 
-  /** The main button stops offering to merge these ideas. @param {Item} item */
+  /** The main button stops offering to sort these ideas. @param {Item} item */
   const skipMerge = (item) =>
     desk.change({ merge_offered: [...new Set([...desk.ui.merge_offered, outcomeKey(item)])] });
 
   /** @param {Item} item @param {number} round */
   function merge(item, round) {
-    skipMerge(item);
+    if (item.status === 'closed') skipMerge(item);
     desk.sorting.open(item, round);
   }
 
   const carrying = createCarrying(desk, dialogs, { show, open });
 
+  /** While the room reads the topics, the facilitator decides on the ideas that are left over. @param {Item} item */
+  async function revealInTurn(item) {
+    const revealed = (await reveal(item))?.done && desk.state.items[item.id];
+    if (revealed && topicsStep(desk.state, revealed)?.is_ready === false) carrying.carry(revealed, false);
+  }
+
   function step() {
-    const special = surveyStep(desk) ?? sampleStep(desk);
+    if (desk.sorting.isBehind()) return desk.sorting.whenCurrent(step);
+    const special = surveyStep(desk) ?? sampleStep(desk) ?? paperStep(desk);
     if (special) return void special.run();
     const { state } = desk,
       item = currentItem(state, desk.ui);
@@ -176,11 +190,12 @@ export function createCommands(desk, dialogs) {
     const target = state.items[next.item];
     if (next.do === 'merge') merge(target, standingRound(target));
     if (next.do === 'carry') carrying.carry(target, false);
+    if (next.is_ready) carrying.takeCarry();
     if (next.do === 'update') carrying.review(target);
     if (next.do === 'open') open(target);
     if (next.do === 'repeat') repeat(target);
     if (next.do === 'close') close(target);
-    if (next.do === 'reveal') reveal(target);
+    if (next.do === 'reveal') revealInTurn(target);
     if (next.do === 'show') show(target);
     // Last, because it would return the projector to the list of questions for a moment.
     if (next.answered !== undefined) desk.perform({ do: 'moderate', question: next.answered, state: 'answered' });
@@ -236,7 +251,7 @@ export function createCommands(desk, dialogs) {
     reveal: (item) => item?.kind === 'vote' && item.status !== 'waiting' && reveal(item),
     close: (item) => item && close(item),
     freeze: () => desk.state.items[desk.state.stage.item ?? '']?.kind === 'vote' && freeze(),
-    sort: (item) => item && canSort(item) && merge(item, viewedRound(item, desk.ui)),
+    sort: (item) => item && hasBoard(item) && merge(item, viewedRound(item, desk.ui)),
     lock: () => canLock(desk.state) && desk.perform({ do: desk.state.room.locked ? 'unlock' : 'lock' }),
     keys: dialogs.keys,
   };

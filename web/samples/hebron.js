@@ -17,7 +17,7 @@
  * @property {string} id
  * @property {number} appeal to everyone, from 0 to 1
  * @property {string[]} groups that care most
- * @property {[writers: number, text: SampleText][]} wordings the others add detail to the first, so Sawt suggests merging them
+ * @property {[writers: number, text: SampleText][]} wordings the first becomes the topic's title
  * @property {SampleProject[]} [projects] the main one last, because the projector shows each group's newest
  */
 

@@ -169,11 +169,21 @@ export class Desk extends Person {
     await this.seesStatus('closed');
   }
 
-  /** Passes the merge dialog's suggestions, if it has any. */
-  async listsAllIdeas() {
-    await this.sees('the merge dialog is open', () => !!document.querySelector('[open] .merge'));
-    if (await this.page.eval(() => !!document.querySelector('.merge-suggested'))) await this.page.press('Enter');
-    await this.sees('all ideas are listed', () => !!document.querySelector('[data-dialog="sort"] .merge-row'));
+  /** On the board, once it has loaded. @returns {Promise<string>} '' if nothing is left to sort */
+  async currentIdea() {
+    await this.sees('the board', () => !!document.querySelector('[data-part="board"]'));
+    return this.page.eval(() => document.querySelector('[data-idea] bdi')?.textContent ?? '');
+  }
+
+  /** Puts these ideas into the board's first topic, by keys alone. @param {string[]} texts */
+  async makesTopic(texts) {
+    for (const at of texts.keys()) {
+      await until(
+        'one of the ideas comes up',
+        async () => texts.includes(await this.currentIdea()) || void (await this.page.press('ArrowDown')),
+      );
+      await this.page.press(at === 0 ? '0' : '1');
+    }
   }
 
   /** A real press of a key, as the clicker's. */

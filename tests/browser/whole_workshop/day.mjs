@@ -156,12 +156,8 @@ async function lookAtResult(workshop, id, { share }) {
 }
 
 /** @param {Workshop} workshop */
-async function mergeSuggestions({ desk, screens }) {
-  if (await desk.page.raw.isVisible('[data-act="sort-accept-all"]')) {
-    for (const button of await desk.page.raw.locator('[data-act="sort-tick-all"]').all())
-      await button.click({ force: true });
-    await desk.click('[data-act="sort-accept-all"]');
-  }
+async function sortSomeIdeas({ desk, screens }) {
+  for (const key of '010') if (await desk.currentIdea()) await desk.page.press(key);
   await screens.look('merged');
   await desk.page.press('Escape');
 }
@@ -198,7 +194,7 @@ async function leadWithSpace(workshop, key, mistakes) {
     }
     if (now.asks_about_tie) await answerTie(workshop, now);
     if ((await key.settled()).next === 'to-records') break;
-    if (now.dialog === 'sort' && !scenario.extra_key) await mergeSuggestions(workshop);
+    if (now.dialog === 'sort' && !scenario.extra_key) await sortSomeIdeas(workshop);
     const was_in_dialog = now.dialog !== undefined;
     now = await key.press();
     if (was_in_dialog && now.dialog) {
@@ -206,7 +202,7 @@ async function leadWithSpace(workshop, key, mistakes) {
       await desk.page.press('Escape');
     }
   }
-  if (now.dialog === 'sort') await mergeSuggestions(workshop); // the last item collected ideas
+  if (now.dialog === 'sort') await sortSomeIdeas(workshop); // the last item collected ideas
   if (model.ballots.has(now.item) && !model.shown.has(now.item) && model.projects.length === 0)
     await lookAtResult(workshop, now.item, mistakes);
   await screens.look('the end', { projector: model.projects.length > 0 ? 1 : 0.2, console: 0.2, phone: 0.2 });

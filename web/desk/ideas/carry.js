@@ -5,6 +5,7 @@ import { isByTables } from '../../shared/projects.js';
 import { standingRound } from '../../shared/result.js';
 import { sameForm } from '../../shared/same_form.js';
 import { itemsInOrder, tallyOf } from '../../shared/store.js';
+import { SOURCES_MAX } from '../../shared/wire.js';
 import { ELECTORATE, FIRST_QUESTION, hasCosts, kindOf } from '../editor/catalogue.js';
 import { OPTIONS_MAX } from '../editor/draft.js';
 import { firstValues, paramsOf, valuesOf } from '../editor/draft_rule.js';
@@ -46,9 +47,6 @@ import { basisOf, changesOf, isAnnulled, keptOptions, optionsFrom, sourceOf } fr
  * @typedef {Outcome & {ticked: boolean, text: T, twice: boolean, own: string[], asked: boolean, locked: boolean}} Row `own`: the options on the ballot that it takes the place of; `asked`:
  * whether it comes along is still to be said; `locked`: its working group has written something, so it stays
  */
-
-/** The server's bound on all that the options of one item came from. */
-const SOURCES_MAX = 200;
 
 /** In place of a vote: the tie is settled, and the options go nowhere. No item can have this id. */
 export const TIE_BREAK_ONLY = '#tie-break';
@@ -153,7 +151,7 @@ export function rowsOf(state, carry, pick) {
   const { outcomes, places } = outcomesOf(state, item, carry.round, carry.left_out),
     into = state.items[carry.into] ?? null,
     there = into?.options ?? [],
-    came = outcomes.map((outcome) => optionsFrom(state, there, item, outcome)),
+    came = outcomes.map((outcome) => optionsFrom(state, there, item, outcome, outcomes)),
     again = came.some((own) => own.length > 0),
     written = groupsWithProjects(state, into),
     { added = [], removed = [], reworded = [], tied = [] } = changesIn(state, carry) ?? {};
@@ -277,7 +275,7 @@ export function ballotOf(state, carry, id, pick) {
   }
   const { rows, places } = rowsOf(state, carry, pick),
     into = state.items[carry.into] ?? null,
-    options = carriedOptions(state, rows, carry);
+    options = withinSourceLimit(carriedOptions(state, rows, carry), rows);
   /** @type {import('../editor/draft.js').Wrong[]} */
   const wrong = [];
   if (places > 0) wrong.push({ at: 'tied', key: 'carry_asks_first' });
@@ -320,6 +318,21 @@ export function ballotOf(state, carry, id, pick) {
     what: { ...vote, ...(role && { role }), options, params, based_on: basisOf(state, source) },
     wrong: [...wrong, ...rule.wrong],
   };
+}
+
+/**
+ * A topic is found again by any of its ideas, so the largest topics name only their first ones if the vote would have too many sources.
+ * @param {Partial<Option>[]} options whose new sources are shortened in place @param {Row[]} rows
+ */
+function withinSourceLimit(options, rows) {
+  const sources = options.flatMap(({ from = [] }) => from),
+    of_topics = sources.filter((source) => rows.some((row) => row.topic && row.options === source.options));
+  for (let excess = sources.flatMap((source) => source.options).length - SOURCES_MAX; excess > 0; excess--) {
+    const [largest] = of_topics.sort((a, b) => b.options.length - a.options.length);
+    if (!largest || largest.options.length === 1) break;
+    largest.options = largest.options.slice(0, -1);
+  }
+  return options;
 }
 
 /** A rule that was planned for a longer list must not ask for more than the options allow. @param {{params?: Record<string, any>, form?: {ballot?: string}}} vote @param {number} count of options */

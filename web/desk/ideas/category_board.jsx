@@ -5,7 +5,7 @@ import { Icon } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { Select } from '../components/fields.jsx';
 import { UserText } from '../components/text.jsx';
-import { useDrag } from '../merge/use_drag.js';
+import { useDrag } from '../components/use_drag.js';
 import { categoriesFor } from './categories.js';
 import { IdeaCard, topicsOf } from './ideas.jsx';
 
@@ -21,7 +21,7 @@ export function CategoryBoard({ item, tally }) {
       do: 'categorise',
       item: item.id,
       round: tally?.round ?? item.round,
-      options: ideas.map(({ term }) => term),
+      options: ideas.slice(0, 1).map(({ term }) => term), // the rest of its topic follows
       category,
     });
   const drag = useDrag(

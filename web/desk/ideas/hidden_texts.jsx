@@ -8,6 +8,7 @@ import { stockText } from '../editor/stock_texts.js';
 
 /** In every language, because the report may be read in any. The first is the default, so it says the least. */
 const REASONS = ['cover_unstated', 'cover_off', 'cover_rude', 'cover_names'].map(stockText);
+export const [DEFAULT_REASON] = REASONS;
 /** The projector has room for fewer. */
 const WORDS_MAX = 60;
 const UNDO_MS = 10000;
@@ -17,7 +18,7 @@ const showText = (desk, item, word) => desk.perform({ do: 'uncover', item, word 
 
 /** Offers to show it again. @param {Desk} desk @param {string} item @param {string} word */
 export async function hideText(desk, item, word) {
-  if (!(await desk.perform({ do: 'cover', item, word, text: REASONS[0] })).done) return;
+  if (!(await desk.perform({ do: 'cover', item, word, text: DEFAULT_REASON })).done) return;
   const undo = { act: 'undo-cover', label: 'uncover', run: () => showText(desk, item, word) };
   desk.notices.offer('cover_done', {}, undo, UNDO_MS);
 }

@@ -8,9 +8,11 @@ import { hideText } from './hidden_texts.jsx';
 /** @typedef {import('../../shared/stacks.js').Stack} Topic */
 /** @typedef {{item: Item, tally: import('../../shared/wire.js').Tally | null}} IdeasProps */
 
-/** What a topic has besides the text that names it. @param {I18n} i18n @param {Topic} topic @param {string} [term] */
-export const contentsOf = (i18n, topic, term = topic.term) =>
-  topic.count < 2 ? '' : [i18n.t('responses', { n: topic.count }), ...othersIn(topic, term)].join(' · ');
+/** What a topic has besides the text that names it. @param {I18n} i18n @param {Topic} topic */
+const contentsOf = (i18n, topic) =>
+  topic.count < 2 && !topic.titled
+    ? ''
+    : [i18n.t(topic.topic ? 'ideas' : 'responses', { n: topic.count }), ...othersIn(topic)].join(' · ');
 
 /** @param {Item} item @param {IdeasProps['tally']} tally */
 export const topicsOf = (item, tally) =>
@@ -27,12 +29,14 @@ export function IdeaCard({ item, topic, children, ...rest }) {
         <span class="small soft">{contentsOf(desk.i18n, topic)}</span>
       </p>
       {children}
-      <IconButton
-        act="cover"
-        icon="hidden"
-        label={desk.t('sort_cover', { text })}
-        run={() => hideText(desk, item.id, term)}
-      />
+      {!topic.titled && topic.ideas[0]?.text === text && (
+        <IconButton
+          act="cover"
+          icon="hidden"
+          label={desk.t('sort_cover', { text })}
+          run={() => hideText(desk, item.id, term)}
+        />
+      )}
     </li>
   );
 }

@@ -1,5 +1,4 @@
-// How alike short texts are, to put the likest first beside the one in the hand. It only sorts: letters tell a twin in four cases of five
-// at best, so a person joins. Pure.
+// How alike short texts are. Letters find a twin in four cases of five at best, so a person decides. Pure.
 
 import { sameForm, sameFormIn } from '../../shared/same_form.js';
 import { spellingRules } from '../../shared/spelling_rules.js';

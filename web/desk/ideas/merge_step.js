@@ -1,15 +1,31 @@
-// Whether merging similar ideas is the next step of the day. Pure.
+// What follows the close of a round of ideas: the board, or the vote on its topics. Pure.
 
 import { standingRound } from '../../shared/result.js';
 import { isCards } from '../../shared/stacks.js';
-import { isCarried } from './carry.js';
-import { outcomesOf } from './outcomes.js';
-import { canSort, isCarrying, outcomeKey } from '../state/ui.js';
+import { isWaitingForOptions } from '../state/steps.js';
+import { isCarrying, outcomeKey } from '../state/ui.js';
+import { ballotsFor, isCarried } from './carry.js';
+import { isMostlySorted, outcomesOf } from './outcomes.js';
 
-/** It is offered once: for revealed ideas that nobody has merged or carried yet. @param {State} state @param {import('../state/ui.js').Ui} ui */
+/** It is offered once: for revealed ideas that are neither sorted nor carried yet. @param {State} state @param {import('../state/ui.js').Ui} ui */
 export const mergesNext = (state, ui) => (/** @type {Item} */ item) => {
-  if (!isCards(item) || !canSort(item) || !item.revealed) return false;
+  if (!isCards(item) || item.status !== 'closed' || !item.revealed) return false;
   if (ui.merge_offered.includes(outcomeKey(item)) || isCarrying(state, ui) || isCarried(state, item)) return false;
   const { outcomes } = outcomesOf(state, item, standingRound(item));
-  return outcomes.length >= 2 && outcomes.every(({ options }) => options.length === 1);
+  return (
+    outcomes.length >= 2 &&
+    !isMostlySorted(outcomes) &&
+    outcomes.every(({ options, topic }) => topic || options.length === 1)
+  );
 };
+
+/**
+ * The step that gives the topics to the vote that waits for them. It needs no form if no idea is left over.
+ * @param {State} state @param {Item} item @returns {import('../state/steps.js').Step | null} null unless the ideas are sorted
+ */
+export function topicsStep(state, item) {
+  const { outcomes } = outcomesOf(state, item, standingRound(item)),
+    [vote] = ballotsFor(state, item);
+  if (!isMostlySorted(outcomes) || vote?.carries !== item.id || !isWaitingForOptions(vote)) return null;
+  return { do: 'carry', item: item.id, is_ready: outcomes.every(({ topic, categorised }) => topic && !categorised) };
+}

@@ -14,6 +14,7 @@ import { ErrorText, Note, Status, TextList, UserText } from '../components/text.
 import { FAMILIES, hasOptions, kindOf } from '../editor/catalogue.js';
 import { wrongWords } from '../editor/mistakes.js';
 import { isCarrying } from '../state/ui.js';
+import { underMeeting } from '../meeting/rules.js';
 import { TIE_BREAK_ONLY, ballotOf, ballotsFor, changesIn, reworded, rowsOf, seatsFor, tieBreakOf } from './carry.js';
 import { changeSentences } from './change_text.js';
 import { updateMethod } from './item_update.js';
@@ -80,8 +81,9 @@ function RunoffForm({ choices }) {
 }
 
 /** @param {{vote: Item}} props */
-function Rules({ vote }) {
-  const { t, i18n } = useDesk();
+function Rules({ vote: own }) {
+  const { t, i18n, state } = useDesk(),
+    vote = underMeeting(own, state.workshop);
   const rules = [
     t(`secrecy_${secrecyOf(vote)}`),
     t(`display_${vote.results !== 'live' ? 'hidden' : vote.batch === 1 ? 'every' : 'batches'}`),
@@ -119,6 +121,7 @@ function NextBallotForm({ choices }) {
     { places } = outcomesOf(state, source, choices.round, left_out);
   const mistake = choices.tried ? wrong[0] : undefined,
     tied = rows.filter(({ is }) => is === 'tied'),
+    left_over = rows.filter(({ count, topic, is, ticked }) => count !== undefined && !topic && is === 'out' && !ticked),
     existing = (target?.options ?? []).filter(
       ({ id, text }) => !rows.some(({ own }) => own.includes(id)) && what.options.some((one) => one.text === text),
     );
@@ -207,6 +210,25 @@ function NextBallotForm({ choices }) {
           />
         </div>
       )}
+      {rows.some(({ count, is }) => count !== undefined && is === 'out') && (
+        <div class="row" data-part="carry-unsorted">
+          <Status
+            class="strong"
+            text={t('carry_unsorted', { count: left_over.reduce((all, { count = 0 }) => all + count, 0) })}
+          />
+          <ButtonRow
+            list={[
+              {
+                act: 'carry-all',
+                label: t('carry_unsorted_all'),
+                off: left_over.length === 0,
+                run: () => mark(left_over, { ticked: true }),
+              },
+              { act: 'carry-sort', label: t('act_sort'), run: () => desk.sorting.open(source, choices.round) },
+            ]}
+          />
+        </div>
+      )}
       {tieBreakOf(state, choices, i18n.pick) && <Status data-part="carry-tie-break" text={t('carry_tie_break')} />}
       {existing.length > 0 && (
         <Disclosure label={t('carry_there', { n: existing.length })}>
@@ -285,10 +307,11 @@ function OptionRow({ row, number, invalid, doubles, onChange }) {
   const [typed, setTyped] = useState(/** @type {string | null} */ (null)); // the row's own text is trimmed
   const text = typed ?? i18n.pick(row.text).text;
   const facts = [
-    row.count !== undefined && !ui.hidden && t('responses', { n: row.count }),
+    row.count !== undefined && !ui.hidden && t(row.topic ? 'ideas' : 'responses', { n: row.count }),
     row.count === undefined && row.is === 'in' && t(row.proposed ? 'is_proposed' : 'is_adopted'),
     row.proposed && row.is === 'out' && t('topic_not_adopted'),
     row.is === 'tied' && t('tie'),
+    row.count !== undefined && row.is === 'out' && t('board_unsorted'),
     row.locked && t('has_projects'),
   ];
   return (

@@ -17,6 +17,7 @@ import { categoriesOfTerm, categoryLabel } from './categories.js';
  * @property {string[]} options all that it stands for, as `from` names them
  * @property {Partial<Option> & {text: T}} option what goes along
  * @property {number} [count] ideas in the stack
+ * @property {string} [topic] its id on the board
  * @property {string[]} [said] the texts in the stack, as people wrote them
  * @property {boolean} [proposed] it is a project, on which nothing has been decided
  * @property {boolean} [categorised] its option's detail names its categories
@@ -25,6 +26,11 @@ import { categoriesOfTerm, categoryLabel } from './categories.js';
 
 /** Chosen: more than a phone shows with little scrolling is no ballot for a hall. */
 const PLACES = 12;
+
+/** Whether topics have most of the ideas, so that the others are leftovers. @param {{topic?: string, count?: number}[]} all */
+export const isMostlySorted = (all) =>
+  all.filter(({ topic }) => topic).length >= 2 &&
+  all.reduce((lead, { topic, count = 0 }) => lead + (topic ? count : -count), 0) > 0;
 
 /** The round that other items are made from. @param {Item} item */
 export const sourceRound = ({ stands, round }) => stands ?? round;
@@ -72,21 +78,22 @@ function ideasOf(item, result, joined, left_out) {
   /** @param {string} term */
   const chosen = (term) => categoriesOfTerm(item, result, term).filter(({ id }) => !left_out.includes(id));
   const stacks = stacksOf(result, joined).filter(({ term }) => !categorised || chosen(term).length > 0),
-    last = stacks[PLACES - 1]?.count,
-    is_tied = stacks.length > PLACES && stacks[PLACES].count === last;
-  /** @param {number} count @returns {Outcome['is']} */
-  const fate = (count) => (count < (last ?? 0) ? 'out' : is_tied && count === last ? 'tied' : 'in');
+    // Nobody has voted, so ideas never tie. Those that are level at the last place stay out, unless that would leave no choice.
+    level = stacks[PLACES]?.count ?? -1,
+    is_sorted = isMostlySorted(stacks),
+    isIn = (/** @type {number} */ count) => !is_sorted && (count > level || count === stacks[1].count);
   /** @type {Outcome[]} */
-  const outcomes = stacks.map(({ term, text, count, ideas }) => ({
+  const outcomes = stacks.map(({ term, text, count, ideas, topic }) => ({
     id: term,
     options: ideas.map((idea) => idea.term),
     option: categorised ? { text, detail: categoryLabel(chosen(term)) } : { text },
     ...(categorised && { categorised }),
     count,
     said: ideas.map((idea) => idea.text),
-    is: fate(count),
+    ...(topic && { topic }),
+    is: topic || isIn(count) ? 'in' : 'out',
   }));
-  return { outcomes, places: is_tied ? PLACES - stacks.filter(({ count }) => fate(count) === 'in').length : 0 };
+  return { outcomes, places: 0 };
 }
 
 /** @param {Item} item @param {import('../../shared/wire.js').Result} result @param {import('../../shared/wire.js').Round} record */

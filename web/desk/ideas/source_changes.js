@@ -2,7 +2,7 @@
 //
 // The item's `based_on` records that result as the facilitator last saw it, so that a deliberate departure from it is no difference.
 // Each entry is a key and a fingerprint of the wording. "?" marks a tied option, and "!" an option of the item that was kept although
-// its source was withdrawn.
+// its source was withdrawn. "#" marks a topic.
 
 import { isByTables } from '../../shared/projects.js';
 import { itemsInOrder, tallyOf } from '../../shared/store.js';
@@ -18,6 +18,7 @@ import { outcomesOf, sourceRound } from './outcomes.js';
  * @property {Item} source
  * @property {Outcome[]} added to the result, and not on the item
  * @property {Option[]} removed on the item, and no longer in the result
+ * @property {{option: Option, into: Outcome}[]} joined those of them whose topic is now part of another
  * @property {Option[]} reworded in the result
  * @property {Outcome[]} tied newly, for the last places
  * @property {boolean} is_repeated the same options now come from another round or vote
@@ -59,7 +60,7 @@ export const isAnnulled = (state, { item, round = 1 }) => state.items[item]?.rou
  * The item's options that an outcome became. A repeated vote keeps the ids of the annulled one that it replaces.
  * @param {State} state @param {readonly Option[]} options @param {Item} source @param {Outcome} outcome
  */
-export const optionsFrom = (state, options, source, outcome) =>
+const linkedOptions = (state, options, source, outcome) =>
   options.filter(({ from = [] }) =>
     from.some(
       (one) =>
@@ -68,9 +69,36 @@ export const optionsFrom = (state, options, source, outcome) =>
     ),
   );
 
+/**
+ * The same, except that an option belongs to one topic however its ideas have moved since: to the one with its wording, or else with
+ * most of its ideas. The option that has the topic's wording comes first.
+ * @param {State} state @param {readonly Option[]} options @param {Item} source @param {Outcome} outcome @param {Outcome[]} all
+ */
+export function optionsFrom(state, options, source, outcome, all) {
+  const linked = linkedOptions(state, options, source, outcome);
+  if (!hasIdeas(source)) return linked;
+  /** @param {Option} option @param {Outcome} one */
+  function closeness({ text, from = [] }, one) {
+    const terms = from.flatMap((each) => each.options),
+      shared = terms.filter((term) => one.options.includes(term)).length;
+    if (shared > 0 && fingerprint(text) === fingerprint(one.option.text)) return Number.MAX_SAFE_INTEGER;
+    return shared + (one.options.includes(terms[0]) ? 0.5 : 0);
+  }
+  /** @param {Option} option */
+  const closest = (option) =>
+    all.reduce((best, one) => (closeness(option, one) > closeness(option, best) ? one : best));
+  return linked
+    .filter((option) => closest(option) === outcome)
+    .sort((a, b) => closeness(b, outcome) - closeness(a, outcome));
+}
+
 /** All ideas and projects count, all options of a poll in their order, and what a decision adopts or leaves tied. @param {Item} source @param {Outcome[]} outcomes */
 function entriesOf(source, outcomes) {
-  if (hasIdeas(source)) return outcomes.flatMap(({ options }) => options.map(fingerprint));
+  if (hasIdeas(source))
+    return [
+      ...outcomes.flatMap(({ topic, option }) => (topic ? `#${topic}:${fingerprint(option.text)}` : [])),
+      ...outcomes.flatMap(({ options }) => options.map(fingerprint)),
+    ];
   return outcomes
     .filter(({ is }) => is !== 'out' || isByTables(source) || !source.decides)
     .map(({ id, is, option }) => `${is === 'tied' ? '?' : ''}${id}:${fingerprint(option.text)}`);
@@ -119,8 +147,9 @@ export function changesOf(state, item) {
     recorded = is_known && isMadeFrom(item, source) ? recordedEntries(item, source) : null,
     now = entriesOf(source, outcomes),
     before = recorded ?? now;
+  const owned = new Map(outcomes.map((one) => [one, optionsFrom(state, options, source, one, outcomes)]));
   /** @param {Outcome} outcome */
-  const own = (outcome) => optionsFrom(state, options, source, outcome);
+  const own = (outcome) => owned.get(outcome) ?? [];
 
   // A poll adopts nothing, so what counts is whether as many options as were taken from it still lead.
   const is_poll = !source.decides && !hasIdeas(source) && !isByTables(source),
@@ -152,25 +181,40 @@ export function changesOf(state, item) {
   );
   const merged =
     hasIdeas(source) && is_editable && !isByTables(item) ? outcomes.flatMap((one) => own(one).slice(1)) : [];
+  /** @param {Outcome} one */
+  const isNew = (one) =>
+    one.topic ? !old_keys.includes(`#${one.topic}`) : is_complete && isIn(keys, one) && !isIn(old_keys, one);
+  // A topic outlives the hidden idea that was its title.
+  const retitled = hasIdeas(source)
+    ? withdrawn.filter((one) => fitting.includes(one) && item.hidden_options?.includes(one.id))
+    : [];
   const changes = {
     source,
-    added: outcomes.filter((one) => is_complete && isIn(keys, one) && !isIn(old_keys, one) && own(one).length === 0),
+    added: outcomes.filter((one) => isNew(one) && own(one).length === 0),
     removed: options.filter(
       (option) =>
         [...lost, ...missing].includes(option) ||
         (merged.includes(option) && !before.includes(`!${option.id}`)) ||
         (withdrawn.includes(option) && !fitting.includes(option)),
     ),
+    joined: outcomes.flatMap((into) =>
+      own(into)
+        .filter((option) => merged.includes(option) && !before.includes(`!${option.id}`))
+        .map((option) => ({ option, into })),
+    ),
     reworded: outcomes.flatMap((outcome) =>
       own(outcome).filter(
-        ({ text }) =>
-          is_editable &&
-          fingerprint(text) !== fingerprint(outcome.option.text) &&
-          before.includes(`${outcome.id}:${fingerprint(text)}`),
+        (option) =>
+          retitled.includes(option) ||
+          (is_editable &&
+            fingerprint(option.text) !== fingerprint(outcome.option.text) &&
+            before.includes(`${outcome.topic ? `#${outcome.topic}` : outcome.id}:${fingerprint(option.text)}`)),
       ),
     ),
     tied: outcomes.filter(({ id }) => keys.includes(`?${id}`)),
-    is_repeated: (is_editable || isByTables(item)) && withdrawn.some((option) => fitting.includes(option)),
+    is_repeated:
+      (is_editable || isByTables(item)) &&
+      withdrawn.some((option) => fitting.includes(option) && !retitled.includes(option)),
   };
   if (changes.tied.every(({ id }) => old_keys.includes(`?${id}`))) changes.tied = [];
   const { added, removed, reworded, tied, is_repeated } = changes;

@@ -15,6 +15,8 @@ import { canRepeat, reopensForNewGroup, updateMethod } from '../ideas/item_updat
 import { outcomesOf } from '../ideas/outcomes.js';
 import { tiedIn } from '../ideas/runoff.js';
 import { sourceOf } from '../ideas/source_changes.js';
+import { opensOnPaper } from '../paper/rounds.js';
+import { paperStep } from '../paper/steps.js';
 import { hasProgress } from '../projects/progress.js';
 import { takesReasons } from '../reasons/request.js';
 import { sampleStep } from '../sample/steps.js';
@@ -23,7 +25,8 @@ import { surveyStep } from '../survey/survey_step.js';
 import { pollLeftBehind } from '../state/closing.js';
 import { isCollecting } from '../state/collecting.js';
 import { missingWords, turnoutOf } from '../state/turnout.js';
-import { canReopen, canSort, hasBallots, isArmed, isCarrying, isWritten, roundOf, takesHands } from '../state/ui.js';
+import { collectsIdeas, hasBoard } from '../board/rules.js';
+import { canReopen, hasBallots, isArmed, isCarrying, isWritten, roundOf, takesHands } from '../state/ui.js';
 import { verbOf } from '../state/verbs.js';
 import { hasTooFewToClose, hasTooFewToOpen } from '../state/warnings.js';
 import { stepPastPoll, upcomingStep } from './next_step.js';
@@ -31,12 +34,12 @@ import { stepPastPoll, upcomingStep } from './next_step.js';
 /** The natural step. @param {Desk} desk @param {Item | null} item @returns {ButtonProps | null} */
 export function primary(desk, item) {
   const { state, ui, commands } = desk;
-  const special = surveyStep(desk) ?? sampleStep(desk);
+  const special = surveyStep(desk) ?? sampleStep(desk) ?? paperStep(desk);
   if (special) return special;
   if (ui.carry?.meant && isCarrying(state, ui)) return { ...taking(desk, ui.carry), id: 'primary', cap: 'Space' };
   const next = upcomingStep(state, ui, item);
   if (!next) return null;
-  const busy = next.do !== 'turn' && desk.pending(next.do, next.item),
+  const busy = desk.sorting.isBehind() || (next.do !== 'turn' && desk.pending(next.do, next.item)),
     run = () => commands.run('step');
   const appearance = appearanceOf(desk, item, next),
     count = item?.questions ? (state.questions?.pending ?? 0) : 0;
@@ -53,7 +56,7 @@ function appearanceOf(desk, item, next) {
     const usual = target.round > 1 ? 'act_open_round' : verbOf(target, 'act_open'),
       label = t(hasTooFewToOpen(state, target) ? 'open_anyway' : usual, { n: target.round }),
       detail = target.seconds ? t('with_countdown', { time: i18n.clock(target.seconds * 1000) }) : undefined;
-    return { act: 'open', icon: 'play', label, detail };
+    return { act: 'open', icon: 'play', label, detail: opensOnPaper(state, target) ? t('paper_opens') : detail };
   }
   if (next.do === 'reveal') return { act: 'reveal', icon: 'eye', label: t(verbOf(target, 'act_reveal')) };
   if (next.do === 'close') return { act: 'close', icon: 'stop', ...closing(desk, target) };
@@ -66,6 +69,13 @@ function appearanceOf(desk, item, next) {
   }
   if (next.do === 'carry' && tiedIn(state, target).length > 0)
     return { act: 'carry', label: t('act_settle_tie'), detail: i18n.pick(target.title).text };
+  if (next.is_ready)
+    return {
+      act: 'carry-topics',
+      icon: 'vote',
+      label: t('carry_topics'),
+      detail: i18n.pick(ballotsFor(state, target)[0].title).text,
+    };
   if (next.do === 'carry') {
     const detail = t(leadsToTables(state, target) ? 'carry_title_tables' : 'carry_title');
     return { act: 'carry', label: carryLabel(desk, target), detail };
@@ -209,7 +219,11 @@ export function others(desk, item) {
   if (takesHands(item))
     add('hands', i18n.t('act_hands'), 'hand', () => change({ counting: !ui.counting }), { expanded: ui.counting });
   if (next === 'sort-ideas') add('merge-skip', i18n.t('merge_skip'), 'next', () => commands.skipMerge(item));
-  else if (canSort(item) && !isWithheld(tallyOf(state, item.id, standingRound(item))))
+  else if (
+    hasBoard(item) &&
+    (item.status === 'closed' || collectsIdeas(item)) &&
+    !isWithheld(tallyOf(state, item.id, standingRound(item)))
+  )
     add('sort-ideas', i18n.t('act_sort'), 'stack', () => commands.run('sort'), { cap: 'J' });
   if (item.status !== 'closed' || isSurvey(state)) return row;
   const is_tracked = hasProgress(state, item),

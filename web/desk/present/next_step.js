@@ -8,7 +8,7 @@ import { isCards } from '../../shared/stacks.js';
 import { itemsInOrder } from '../../shared/store.js';
 import { isToCarry } from '../ideas/carry.js';
 import { updateMethod } from '../ideas/item_update.js';
-import { mergesNext } from '../ideas/merge_step.js';
+import { mergesNext, topicsStep } from '../ideas/merge_step.js';
 import { dueRunoff, hasItsTie, isRunoffDue, tiedIn } from '../ideas/runoff.js';
 import { awaitsSource, changesOf, dependantsOf, sourceOf } from '../ideas/source_changes.js';
 import { questionStep } from '../questions/question_step.js';
@@ -80,7 +80,10 @@ export function upcomingStep(state, ui, item) {
   const is_brief = isStory(state.workshop, state.order) && (isByTables(item) || asksForReasons(item));
   if (!is_brief && !day.isDetour(item) && mergesNext(state, ui)(item)) return { do: 'merge', item: item.id };
   const seen = is_brief && !stage.option ? { ...ui.seen, posters: [] } : ui.seen;
-  return turned(stage, seen, 1) ?? day.followUp(item) ?? day.leave(item);
+  const follow_up = day.followUp(item),
+    // The ballot will list the topics, so the room need not page through them first.
+    topics = follow_up?.do === 'carry' ? topicsStep(state, item) : null;
+  return topics ?? turned(stage, seen, 1) ?? follow_up ?? day.leave(item);
 }
 
 /** @param {State} state @param {import('../ideas/carry.js').Carry} carry */

@@ -56,7 +56,10 @@ function Outdated({ item }) {
     changes = changesOf(state, item);
   if (!changes) return null;
   const { source } = changes,
-    gone = item.status === 'waiting' && updateMethod(state, item) === 'replace' ? withdrawnOptions(state, item) : [],
+    gone =
+      item.status === 'waiting' && updateMethod(state, item) === 'replace'
+        ? withdrawnOptions(state, item).filter((one) => !changes.reworded.includes(one))
+        : [],
     titles = { title: i18n.pick(item.title).text, source: i18n.pick(source.title).text };
   // The names would give away a result that is hidden on this screen.
   const text = [t('warning_outdated', titles), ...(ui.hidden ? [] : changeSentences(i18n, item, changes))].join(' ');

@@ -21,7 +21,7 @@ export function listenToKeys(desk) {
   document.addEventListener('keydown', (event) => {
     if (desk.ui.mode !== 'present' || event.defaultPrevented) return;
     const target = event.target instanceof Element ? event.target : document.body;
-    // The next key opens the merge dialog, so it must also lead out of it. In a search, Space is typed.
+    // The next key opens the board, so it must also lead out of it. In a search, Space is typed.
     const is_next = event.key === 'PageDown' || (event.key === ' ' && !isTyping(target));
     const leaves = is_next && desk.sorting.is_open;
     // A Space that is still held down must not press a button of the dialog that it has opened.
@@ -36,9 +36,7 @@ export function listenToKeys(desk) {
     if (command === null) return;
     event.preventDefault();
     if (!isMeant(command, event, performance.now())) return;
-    const has_merged = leaves && desk.sorting.acceptInSample();
-    desk.sorting.close();
-    if (!has_merged) desk.commands.run(command);
+    if (!leaves || desk.sorting.leave()) desk.commands.run(command);
   });
   // A clicked button gives up the focus, or the next Space would press it again.
   document.addEventListener('click', ({ detail, target }) => {
@@ -51,9 +49,7 @@ export function listenToKeys(desk) {
   return (press, seen) => {
     const leaves = press === 'step' && desk.sorting.is_open;
     if ((isBusy() && !leaves) || !isMeant(press, { key: '', code: '' }, performance.now())) return '';
-    const has_merged = leaves && desk.sorting.acceptInSample();
-    desk.sorting.close();
-    if (has_merged) return '';
+    if (leaves && !desk.sorting.leave()) return '';
     switchMode(desk, 'present');
     desk.change({ seen });
     desk.commands.run(press);

@@ -7,12 +7,14 @@ import { answerPresses } from '../../shared/remote.js';
 import { createStore } from '../../shared/store.js';
 import { nameTab } from '../../shared/tab.js';
 import { ADDRESS, ARRIVALS, PING, PONG, ROOM, WELCOME } from '../../shared/wire.js';
+import { createTeamwork } from '../assistant/teamwork.js';
+import { createSorting } from '../board/board_dialog.jsx';
 import { createCommands } from '../commands.js';
 import { HostContext } from '../components/context.js';
 import { watchFileDrops } from '../deck/deck_dialogs.jsx';
-import { createMerging } from '../merge/merge_dialog.jsx';
 import { isEqual } from '../editor/merge_edit.js';
 import { createImageStore } from '../images/image_store.js';
+import { eraseDraftsAtClose } from '../paper/drafts.js';
 import { sendPlanDrafts } from '../plan/context.js';
 import { createEditor } from '../prepare/editor.js';
 import { loadStockTexts, stockMessage } from '../editor/stock_texts.js';
@@ -62,6 +64,7 @@ export function openConsole({ root, code, key, i18n, storage, theme }) {
       if (message.type === PONG && typeof message.t === 'number')
         delays = [...delays.slice(-4), Math.round(performance.now() - message.t)];
       if (message.type === ARRIVALS) arrived(message.moments);
+      teamwork.receive(message);
       acts.receive(message);
     },
     onState(link) {
@@ -71,8 +74,10 @@ export function openConsole({ root, code, key, i18n, storage, theme }) {
     },
   });
   const acts = createActs({ send: socket.send, now: () => Date.now(), onChange: store.schedule });
+  const teamwork = createTeamwork(socket.send, () => store.state);
 
   const desk = /** @type {Desk} */ ({
+    role: 'facilitator',
     code,
     key,
     i18n,
@@ -116,9 +121,10 @@ export function openConsole({ root, code, key, i18n, storage, theme }) {
     clock: socket.now,
     latency: () => (delays.length === 0 ? null : [...delays].sort((a, b) => a - b)[delays.length >> 1]),
   });
+  Object.assign(desk, teamwork.shared);
   desk.dialogs = createDialogs(desk);
   desk.commands = createCommands(desk, desk.dialogs);
-  desk.sorting = createMerging(desk);
+  desk.sorting = createSorting(desk);
   desk.editor = createEditor(desk);
   desk.stockMessage = stockMessage;
 
@@ -186,5 +192,6 @@ export function openConsole({ root, code, key, i18n, storage, theme }) {
   setInterval(() => socket.send({ type: PING, t: performance.now() }), PING_EVERY_MS);
   answerPresses(code, listenToKeys(desk));
   watchFileDrops(desk);
+  eraseDraftsAtClose(desk);
   draw();
 }

@@ -1,6 +1,7 @@
 // The one object that the parts of the desk share: what is known, what is looked at, and how to act.
 
 /** @typedef {import('./acts.js').Answer} Answer */
+/** @typedef {import('../assistant/teamwork.js').Teamwork} Teamwork */
 /** @typedef {import('./ui.js').Ui} Ui */
 /**
  * @typedef {object} Desk
@@ -24,15 +25,21 @@
  * @property {Dialogs} dialogs
  * @property {import('../rehearsal/simulation.js').Simulation} simulation
  * @property {ReturnType<typeof import('../shell/wake_lock.js').keepAwake>} wakeLock
+ * @property {'facilitator' | 'assistant'} role
+ * @property {string} page this page's random id
+ * @property {Teamwork['send']} send
+ * @property {Teamwork['onMessage']} onMessage
+ * @property {Teamwork['reportWork']} reportWork
+ * @property {Teamwork['colleagues']} colleagues what the other consoles and assistants are working on
  * @property {string} code the workshop's six digits
  * @property {string} key the facilitator's
  * @property {(listener: () => void) => () => void} subscribe calls the listener after each render
  * @property {ReturnType<typeof import('../prepare/editor.js').createEditor>} editor
- * @property {ReturnType<typeof import('../merge/merge_dialog.jsx').createMerging>} sorting
+ * @property {ReturnType<typeof import('../board/board_dialog.jsx').createSorting>} sorting
  * @property {typeof import('../editor/stock_texts.js').stockMessage} stockMessage for bundles, whose own copy has loaded nothing
  */
-/** @typedef {'keys' | 'addresses' | 'tablet' | 'cards' | 'newVote' | 'importDeck' | 'workshop' | `${'start' | 'end' | 'use'}Survey`} WorkshopDialog */
-/** @typedef {'reopen' | 'edit' | 'amend' | 'annul' | 'latecomers' | 'typingErrors' | 'round' | 'reasons'} ItemDialog */
+/** @typedef {'keys' | 'addresses' | 'tablet' | 'printBallots' | 'cards' | 'newVote' | 'importDeck' | 'workshop' | `${'start' | 'end' | 'use'}Survey`} WorkshopDialog */
+/** @typedef {'reopen' | 'teller' | 'paperOnly' | 'unfinishedPiles' | 'printBallot' | 'edit' | 'amend' | 'annul' | 'latecomers' | 'typingErrors' | 'round' | 'reasons'} ItemDialog */
 /** @typedef {(what: Record<string, any>, after: string | null) => void} CostsDialog of a budget vote whose options came from another one; `after` which item it is new */
 /** @typedef {Record<WorkshopDialog, () => void> & Record<ItemDialog, (item: Item) => void> & {costs: CostsDialog}} Dialogs */
 

@@ -5,7 +5,7 @@ import { posterBeside } from '../../shared/projects.js';
 
 /** @typedef {import('../../shared/wire.js').Stage} Stage */
 /** @typedef {import('../../shared/seen.js').Seen} Seen */
-/** @typedef {{do: 'open'|'close'|'reveal'|'show'|'turn'|'merge'|'carry'|'update'|'plan'|'question'|'repeat', item: string, view?: 'item', why?: 'return'|'source'|'settled', round?: number, page?: number, option?: string, question?: number, answered?: number}} Step `question`: show an audience question; `answered`: one to mark answered along with the step; `turn`: to another page of what is on the wall, or another project; `carry`: ask what of its outcome goes on the next ballot; `update`: show how it differs from the result that it was made from; `repeat`: begin another round; `why`: an item is shown out of turn */
+/** @typedef {{do: 'open'|'close'|'reveal'|'show'|'turn'|'merge'|'carry'|'update'|'plan'|'question'|'repeat', item: string, view?: 'item', why?: 'return'|'source'|'settled', round?: number, page?: number, option?: string, question?: number, answered?: number, is_ready?: boolean}} Step `is_ready`: carrying needs no form; `question`: show an audience question; `answered`: one to mark answered along with the step; `turn`: to another page of what is on the wall, or another project; `carry`: ask what of its outcome goes on the next ballot; `update`: show how it differs from the result that it was made from; `repeat`: begin another round; `why`: an item is shown out of turn */
 
 /** The vote whose options are still to come from another one. @param {Item | null | undefined} item */
 export const isWaitingForOptions = (item) => item?.carries !== undefined && (item.options ?? []).length === 0;

@@ -23,7 +23,7 @@ import { itemsInOrder, tallyOf } from '../../shared/store.js';
  * @property {boolean} counting the fields for raised hands are open
  * @property {import('../ideas/carry.js').Carry | null} carry an outcome on its way to the next ballot
  * @property {string[]} passed outcomes that were not wanted there, and updates that were put off
- * @property {string[]} merge_offered ideas for which merging was opened or skipped, by item and round
+ * @property {string[]} merge_offered ideas for which the board was opened or skipped after the close, by item and round
  * @property {{item: string, until: number} | null} armed a close that waits for its second press
  * @property {import('../../shared/seen.js').Seen} seen what the picture of the wall says of itself
  * @property {'now'|'agenda'|'room'} pane on a phone, where only one fits
@@ -93,9 +93,6 @@ export function viewedRound(item, ui) {
     : standingRound(item);
 }
 
-/** Texts that people wrote can be joined once nobody writes any more. @param {Item} item */
-export const canSort = (item) => item.form?.ballot === 'texts' && item.status === 'closed';
-
 /** People write in it, ideas or projects, and nobody votes. @param {Item} item */
 export const isWritten = (item) => item.form?.ballot === 'texts' || isByTables(item);
 
@@ -111,7 +108,9 @@ export function roundOf(item, round) {
 /** Whether any round of it has a ballot, so that its wording is locked. @param {State} state @param {Item} item */
 export function hasBallots(state, item) {
   return (
-    (item.rounds ?? []).some((round) => round.ballots > 0 || round.excluded) ||
+    (item.rounds ?? []).some((round) => round.ballots > 0 || round.excluded || round.flip_chart) ||
+    // Replacing the item would also lose the projects that the facilitator typed from paper.
+    Object.keys(state.projects?.[`${item.id}/${item.round}`] ?? {}).length > 0 ||
     (tallyOf(state, item.id)?.ballots ?? 0) > 0
   );
 }

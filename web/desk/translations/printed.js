@@ -142,10 +142,14 @@ function projectRows(state, { id: item, rounds = [] }) {
 
 /** The ideas of a vote, and the reasons for its annulments. @param {State} state @param {Item} item @param {Written} written @returns {Row[]} */
 function resultRows(state, { id, form, rounds = [] }, { tallies }) {
-  const { scores = {}, spellings = {} } =
-    (form?.ballot === 'texts' && tallies.find(({ item }) => item === id)?.result) || {};
+  const {
+    scores = {},
+    spellings = {},
+    topics = [],
+  } = (form?.ballot === 'texts' && tallies.find(({ item }) => item === id)?.result) || {};
   const reasons = rounds.flatMap((round) => [round.void ?? [], Object.values(round.void_options ?? {})].flat());
   return [
+    ...topics.filter(({ titled }) => titled).map(({ text }) => writtenRow(state, id, 'board_topic', text)),
     ...Object.keys(scores).map((term) => writtenRow(state, id, 'text_idea', own(spellings, term) ?? term)),
     ...reasons.map((reason) => writtenRow(state, id, 'text_reason', reason)),
   ];

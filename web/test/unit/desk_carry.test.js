@@ -6,7 +6,7 @@ import { runoffTitle } from '../../desk/ideas/runoff.js';
 import { changesOf, keepCommand } from '../../desk/ideas/source_changes.js';
 import { upcomingStep } from '../../desk/present/next_step.js';
 import { isWaitingForOptions } from '../../desk/state/steps.js';
-import { mergesNext } from '../../desk/ideas/merge_step.js';
+import { mergesNext, topicsStep } from '../../desk/ideas/merge_step.js';
 import { firstUi } from '../../desk/state/ui.js';
 import { forms } from './forms.js';
 
@@ -68,17 +68,17 @@ test('ideas go on as stacks, the largest first, with all their texts, into the v
   );
 });
 
-test('the first twelve are ticked; who shares the last place is asked for and never decided', () => {
+test('the first twelve are ticked; ideas that share the last place are offered, and are no tie', () => {
   const many = Object.fromEntries(Array.from({ length: 20 }, (_, index) => [`t${index}`, index < 10 ? 3 : 1]));
   const state = stateOf(ideas(many), priorities),
     carry = begun(state);
   const known = rowsOf(state, carry, /** @type {any} */ (pick));
-  assert.equal(known.places, 2);
+  assert.equal(known.places, 0);
   assert.deepEqual(
     [known.rows.filter(({ ticked }) => ticked).length, known.rows.filter(({ asked }) => asked).length],
-    [10, 10],
+    [10, 0],
   );
-  assert.equal(sent(state, carry).wrong[0].key, 'carry_asks_first');
+  assert.deepEqual(sent(state, carry).wrong, []);
   const said = sent(state, begun(state, { marks: { t15: { ticked: true } } }));
   assert.deepEqual([said.wrong, said.what.options.length], [[], 11]);
   const clear = stateOf(ideas({ ...many, t10: 2, t11: 2 }), priorities);
@@ -103,14 +103,80 @@ test('carrying on again, after more was joined, brings the newer words and doubl
   const again = sent(state, begun(state)).what.options;
   assert.deepEqual(again, [
     { id: 'own', text: { ar: 'Typed before', en: 'In English' } },
-    { id: 'o1', text: 'testing', from: from('ideas', 'testing', 'lab') },
+    { id: 'o2', text: 'testing', from: from('ideas', 'testing', 'lab') },
     { id: 'o3', text: 'export', from: from('ideas', 'export') },
   ]);
   const less = sent(state, begun(state, { marks: { export: { ticked: false } } })).what.options;
   assert.deepEqual(
     less.map(({ id }) => id),
-    ['own', 'o1'],
+    ['own', 'o2'],
   );
+});
+
+/** @param {Record<string, string[]>} topics the terms, by id @param {string[]} [unsorted] @param {Record<string, string>} [titles] */
+function sorted(topics, unsorted = [], titles = {}) {
+  const round = ideas(Object.fromEntries([...Object.values(topics).flat(), ...unsorted].map((term) => [term, 1]))),
+    list = Object.entries(topics).map(([id, terms]) => ({
+      id,
+      text: titles[id] ?? id,
+      titled: true,
+      count: terms.length,
+      terms,
+    }));
+  Object.assign(round.tally.result, { topics: list });
+  return round;
+}
+
+test('topics go on the ballot without a form, unless ideas are left over', () => {
+  const topics = { A: ['a1', 'a2'], B: ['b1'] },
+    [done, left] = [[], ['x', 'y']].map((unsorted) => stateOf(sorted(topics, unsorted), priorities));
+  assert.deepEqual(
+    [done, left].map((state) => topicsStep(state, state.items.ideas)?.is_ready),
+    [true, false],
+  );
+  assert.deepEqual(
+    rows(left, begun(left)).map(({ text, ticked }) => [text, ticked]),
+    [
+      ['A', true],
+      ['B', true],
+      ['x', false],
+      ['y', false],
+    ],
+  );
+  assert.deepEqual(sent(left, begun(left)).wrong, []);
+});
+
+test('topics of a thousand ideas fit into one vote', () => {
+  const state = stateOf(
+      sorted({ A: Array.from({ length: 997 }, (_, at) => `a${at}`), B: ['b1', 'b2', 'b3'] }),
+      priorities,
+    ),
+    { what, wrong } = sent(state, begun(state));
+  assert.deepEqual([wrong, what.options.map((one) => one.from?.[0].options.length)], [[], [197, 3]]);
+});
+
+test('sorting after the ballot was made names only the topics that changed', () => {
+  const topics = { A: ['a1', 'a2', 'a3'], B: ['b1', 'b2'], C: ['c1'] },
+    first = stateOf(sorted(topics, ['x']), priorities),
+    { what } = sent(first, begun(first)),
+    made = { ...priorities, ...what, options: what.options.map((one) => ({ ...one, id: one.text })) };
+  const changed = (round, more) => {
+    const state = stateOf(round, { ...made, ...more }),
+      changes = changesOf(state, state.items.priorities);
+    return (
+      changes && [
+        ...changes.added.map(({ topic }) => `added ${topic}`),
+        ...changes.removed.map(({ id }) => `removed ${id}`),
+        ...changes.joined.map(({ option, into }) => `${option.id} in ${into.topic}`),
+        ...changes.reworded.map(({ id }) => `reworded ${id}`),
+        ...(changes.is_repeated ? ['repeated'] : []),
+      ]
+    );
+  };
+  assert.equal(changed(sorted({ ...topics, A: ['a2', 'a3'], B: ['b1', 'b2', 'a1', 'x'] })), null);
+  assert.deepEqual(changed(sorted({ B: topics.B, C: ['c1', ...topics.A] }, ['x'])), ['removed A', 'A in C']);
+  assert.deepEqual(changed(sorted({ ...topics, D: ['x'] }, [], { B: 'Better' })), ['added D', 'reworded B']);
+  assert.deepEqual(changed(sorted(topics, ['x']), { hidden_options: ['A'] }), ['reworded A']);
 });
 
 test('an idea joins the option that has its wording in another language, and the next key adds the new ones', () => {

@@ -4,7 +4,6 @@ import { test } from 'node:test';
 
 import { bookFor } from '../../build/words.mjs';
 import { likenessAmong } from '../../desk/ideas/likeness.js';
-import { isStrongMatch } from '../../desk/merge/strong_match.js';
 import { namedLanguages, tagOf } from '../../desk/settings/language_list.js';
 import { languageOf } from '../../desk/translations/languages.js';
 import { incompleteLanguages } from '../../desk/translations/printed.js';
@@ -119,8 +118,6 @@ test('merge suggestions follow the language, and are ticked only where no negati
   assert.ok(likeness(texts[0], texts[1]) > 0.99);
   assert.ok(likeness(texts[2], texts[3]) > 0.3);
   assert.equal(likeness(texts[2], texts[4]), 0);
-  assert.equal(isStrongMatch(texts[0], texts[1], ['tr']), true);
-  assert.equal(isStrongMatch('ihracat vergisi', 'ihracat vergisi olmasın', ['tr']), false);
 });
 
 test('a catalogue is read as Weblate saves it', () => {

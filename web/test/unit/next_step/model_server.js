@@ -41,7 +41,11 @@ export function createModelServer(agenda, code) {
     if (item.kind !== 'vote') return definition;
     const rounds = item.rounds.map((round) => ({
       ...{ round: round.round, status: round.status, ballots: ballotsOf(round), check: round.check },
-      ...{ void: round.void, void_options: Object.fromEntries(round.void_options), stacks: round.merged },
+      ...{
+        void: round.void,
+        void_options: Object.fromEntries(round.void_options),
+        stacks: round.topics.map(({ terms }) => terms),
+      },
     }));
     const { round, status, check } = rounds.at(-1);
     const options = (definition.options ?? []).map(({ from, ...option }) => {

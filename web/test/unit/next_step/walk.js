@@ -75,7 +75,7 @@ function createDesk(server, random, history) {
     pending: () => false,
     clock: () => 0,
     notices: { refuse: (text) => refusals.push(text), offer() {} },
-    sorting: { open() {} },
+    sorting: { open() {}, isBehind: () => false },
     async settled() {
       do {
         await Promise.all(waiting);

@@ -1,0 +1,72 @@
+// Adds the lines of a flip chart to the unsorted ideas.
+
+import { useLayoutEffect, useState } from 'preact/hooks';
+import { categoriesOf } from '../../shared/categories.js';
+import { useDesk } from '../components/context.js';
+import { ConfirmDialog, showDialog } from '../components/dialog.jsx';
+import { SelectField, TextField } from '../components/fields.jsx';
+import { Status } from '../components/text.jsx';
+import { readFlipChart } from './flip_chart.js';
+import { TEXT_LENGTH_MAX } from './rules.js';
+import { newsText } from './use_session.js';
+
+/** @typedef {import('./board.jsx').BoardProps} BoardProps */
+
+/** What was typed and not yet added survives closing the dialog. @type {WeakMap<object, string>} */
+const drafts = new WeakMap();
+
+/** @param {Desk} desk @param {BoardProps} board @param {() => void} onClosed */
+export const pasteFlipChart = (desk, board, onClosed) =>
+  showDialog(desk, () => <FlipChartDialog {...board} onClosed={onClosed} />);
+
+/** @param {BoardProps & {onClosed: () => void}} props */
+function FlipChartDialog({ item, session, onClosed }) {
+  const { t, i18n } = useDesk(),
+    categories = categoriesOf(item),
+    [text, setText] = useState(drafts.get(session) ?? ''),
+    [category, setCategory] = useState(session.view.category ?? categories[0]?.id);
+  useLayoutEffect(() => () => queueMicrotask(onClosed), [onClosed]);
+  const ideas = readFlipChart(text),
+    long = ideas.find((idea) => idea.length > TEXT_LENGTH_MAX);
+
+  /** @param {string} typed */
+  function keep(typed) {
+    drafts.set(session, typed);
+    setText(typed);
+  }
+  async function add() {
+    const refused = await session.paste(ideas, category);
+    keep(refused.join('\n'));
+    if (refused.length > 0) throw new Error(newsText(i18n, session.view.news));
+  }
+  return (
+    <ConfirmDialog
+      name="flip-chart"
+      title={t('board_paste')}
+      label={t('board_add')}
+      off={ideas.length === 0 || !!long}
+      run={add}
+    >
+      {categories.length > 0 && (
+        <SelectField
+          name="flip-chart-category"
+          label={t('board_category')}
+          value={category}
+          options={categories.map(({ id, name }) => [id, i18n.pick(name).text])}
+          onChange={setCategory}
+        />
+      )}
+      <TextField
+        name="flip-chart"
+        label={t('board_lines')}
+        hint={t('board_lines_hint')}
+        error={long && t('board_too_long', { text: long.slice(0, 30), most: TEXT_LENGTH_MAX })}
+        rows={8}
+        autofocus
+        value={text}
+        onChange={keep}
+      />
+      <Status text={ideas.length > 0 && t('ideas', { n: ideas.length })} />
+    </ConfirmDialog>
+  );
+}

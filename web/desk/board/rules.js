@@ -1,0 +1,21 @@
+// What the board allows. The server has the same rules. Pure.
+
+import { categoriesOf } from '../../shared/categories.js';
+import { asksForReasons } from '../../shared/reasons.js';
+import { isCards } from '../../shared/stacks.js';
+
+/** The server's limit is 1,000 bytes. */
+export const TEXT_LENGTH_MAX = 300;
+
+/** @param {Item} item */
+export const hasBoard = ({ form, status, secrecy }) =>
+  form?.ballot === 'texts' && (status === 'closed' || (status === 'open' && secrecy !== 'secret'));
+
+/** As opposed to the single words of a cloud. @param {Item} item */
+export const collectsIdeas = (item) => isCards(item) || asksForReasons(item) || categoriesOf(item).length > 0;
+
+/** Whether an assistant is offered its board. @type {(item: Item, state?: State) => boolean} */
+export const canSort = (item) => hasBoard(item) && collectsIdeas(item) && (!item.decides || item.revealed === true);
+
+/** Whether organisers may add words of their own: titles, and ideas from flip charts. @param {Item} item */
+export const takesWording = (item) => !item.decides && !asksForReasons(item);
