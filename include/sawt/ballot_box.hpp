@@ -23,7 +23,8 @@ struct turnout {
     std::uint64_t empty = 0;
     std::uint64_t invalid = 0;
     std::uint64_t superseded = 0;
-    rational weight;  // of the counted ones, with group weights
+    rational weight;            // of the counted ones, with group weights
+    std::uint64_t spoiled = 0;  // the spoiled papers among `empty`; 0 in the turnout of a group
 
     std::uint64_t counted() const { return ballots - empty - invalid; }
 };
@@ -34,6 +35,13 @@ struct electorate {
     std::optional<std::uint64_t> eligible;
     std::optional<rational> quorum;
     bool follows_cards = false;  // `eligible` is "cards": the workshop sets the number for each round
+    bool is_counted = false;     // `eligible` is the number of valid cards, or of those who joined
+
+    // Present at the close, but without a ballot. Set only for a majority of those present.
+    std::uint64_t non_voters = 0;
+
+    // The number that the vote or the meeting states.
+    std::optional<std::uint64_t> fixed_number() const { return is_counted ? std::nullopt : eligible; }
 };
 
 // One line of a result by stakeholder group. `groups` has one id, or several where small groups stand together.
@@ -61,6 +69,9 @@ public:
 
     // A ballot was replaced before anybody had read it.
     void supersede_unread() { ++superseded_; }
+
+    // One of the blank ballots that were added is a spoiled paper.
+    void note_spoiled() { ++spoiled_; }
 
     // A copy to be counted while this one goes on, on another thread.
     ballot_box clone() const;
@@ -101,9 +112,16 @@ public:
     // results cannot be subtracted from each other.
     std::vector<group_outcome> count_by_group(std::span<const std::string> all, std::uint64_t limit) const;
 
+    // One for each stakeholder group, without group weights. Valid until the box changes.
+    std::vector<const tally*> tallies() const;
+
     const counting_rule& rule() const { return *rule_; }
     const electorate& entitled() const { return entitled_; }
-    void set_eligible(std::uint64_t eligible) { entitled_.eligible = eligible; }
+    void set_eligible(std::uint64_t eligible) {
+        entitled_.eligible = eligible;
+        entitled_.is_counted = true;
+    }
+    void set_non_voters(std::uint64_t people) { entitled_.non_voters = people; }
 
 private:
     struct part;
@@ -114,6 +132,7 @@ private:
     electorate entitled_;
     std::map<std::string, std::shared_ptr<part>, std::less<>> parts_;
     std::uint64_t superseded_ = 0;
+    std::uint64_t spoiled_ = 0;
 
     std::vector<group_outcome> count_cut(const cut& made) const;
 };

@@ -112,7 +112,13 @@ enum class deed : std::uint8_t {
     role,
     plan,
     limit,
-    plan_register
+    plan_register,
+    sort,
+    retitle,
+    flipchart,
+    pile,
+    paper,
+    card_mode
 };
 
 std::string_view to_text(deed what);
@@ -150,6 +156,13 @@ struct answer_limits {
     std::optional<std::string> lowest{}, highest{};
 
     bool empty() const { return !lowest && !highest; }
+};
+
+// One paper of a pile. In a secret vote the log has only `sealed`, which is made as that of a ballot_sealed.
+struct paper_ballot {
+    std::string group{};   // "" for none
+    std::string ballot{};  // canonical JSON
+    std::string sealed{};
 };
 
 // A step of the facilitator, of a countdown at zero, or of the server itself, which tells how many it refused. Members
@@ -196,6 +209,8 @@ struct act {
     bool with_cards = false;               // hands: limited by the voting cards that are present
     answer_limits limits{};                // limit
     bool is_from_review = false;  // register: the server has read the decision in the review's log. It is not logged
+    std::string pile{};           // pile: its id
+    std::vector<paper_ballot> papers{};  // pile
 
     // A participant's question or upvote, as opposed to a command that steers the workshop.
     bool is_from_voter() const { return what == deed::ask || what == deed::upvote; }

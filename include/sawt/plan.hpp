@@ -133,7 +133,7 @@ struct plan_objective {
     std::optional<rational> share;       // of the votes, where the method has shares
     std::uint64_t people = 0;            // who voted for it; 0 where ballots do not say it
     std::vector<local_text> answers;     // lines of the board
-    std::size_t ideas = 0;               // texts it grew from
+    std::size_t ideas = 0;               // texts it grew from; after sorting, the size of their topics
     std::vector<plan_project> projects;  // chosen ones first
     local_text annulled{};               // the reason, if the priority was annulled; its projects are then void
     std::vector<local_text>

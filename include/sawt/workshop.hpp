@@ -14,6 +14,7 @@
 #include <sawt/detail/known_readings.hpp>
 #include <sawt/detail/plan_register.hpp>
 #include <sawt/merkle_tree.hpp>
+#include <sawt/piles.hpp>
 #include <sawt/projects.hpp>
 #include <sawt/questions.hpp>
 #include <sawt/refusal.hpp>
@@ -57,6 +58,9 @@ struct round_result {
 
     // The ids of the options that runoffs adopt. Set by shown_content.
     std::vector<std::string> runoff_winners{};
+
+    // The round's members and quorum, which may be the meeting's. If absent, the vote's own apply.
+    std::optional<electorate> entitled{};
 };
 
 // The ballots of one round as they stood at some moment, to be counted while the workshop goes on, on any thread. Never
@@ -77,9 +81,9 @@ round_result count(const round_votes& votes);
 round_result without_covered(const item& vote, round_result counted);
 
 // How the ballots of a round came: from phones, as raised hands that were counted in the hall, on a tablet that goes
-// round.
+// round, or in piles of paper.
 struct channels {
-    std::uint64_t phone = 0, hands = 0, tablet = 0;
+    std::uint64_t phone = 0, hands = 0, tablet = 0, paper = 0;
 };
 
 // What a runoff decided. All options are named by their ids.
@@ -90,6 +94,13 @@ struct runoff_outcome {
     std::vector<std::string> tied;  // again
 
     friend bool operator==(const runoff_outcome&, const runoff_outcome&) = default;
+};
+
+// An idea that the organisers copied from paper. It counts as an idea, never as a ballot or a person.
+struct flip_chart_idea {
+    std::string text;
+    std::string category;  // "" if the vote has none
+    std::uint32_t count = 0;
 };
 
 struct vote_round {
@@ -184,6 +195,16 @@ struct vote_round {
     // The first `stats` that were publishable when the limits changed, as JSON; "" for none. No other total of this
     // round is published, because the difference would be somebody's answer.
     std::string public_stats{};
+
+    std::map<std::string, flip_chart_idea, std::less<>> flip_chart{};  // by term
+
+    paper_mode paper = paper_mode::none;
+    std::vector<paper_pile> piles{};  // in the order in which they were begun
+    std::uint64_t papers = 0;         // of the added piles; by_voter() has them too
+
+    const paper_pile* pile(std::string_view id) const;
+    bool has_unfinished_pile() const;
+    bool is_spoiled(std::string_view ballot) const { return papers > 0 && ballot == spoiled_ballot; }
 };
 
 // A wording that was changed when people had voted already: they had read the old one.
@@ -448,6 +469,10 @@ private:
     void apply_card_command(const act& command, entry_number entry, applied& into);
     void apply_reset(const act& command, entry_number entry, applied& into);
     void update_eligible(item_state& it);
+    void apply_meeting_rules(item_state& it);
+    void count_non_voters(item_state& it);
+    secrecy secrecy_in_force(const item& vote) const;
+    attendance present_in(const item_state& of, const vote_round& round) const;
     void apply_update(const act& command, item_state& it);
     void apply_role(const act& command, item_state& it, applied& into);
     void update_runoffs(applied& into);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <utility>
 
 namespace sawt {
 
@@ -29,19 +30,71 @@ void text_stacks::merge(std::span<const std::string> texts) {
             place = old;
         } else if (old != place) {
             const auto at = std::distance(all_.begin(), place) - (old < place ? 1 : 0);
-            all_.erase(old);
+            drop(static_cast<std::size_t>(old - all_.begin()));
             place = all_.begin() + at;
         }
     }
-    if (place == all_.end())
-        all_.push_back(std::move(together));
-    else
+    if (place != all_.end()) {
         *place = std::move(together);
+        return;
+    }
+    std::string id;
+    while (id.empty() || !used_ids_.insert(id).second) id = std::to_string(++last_merge_number_);
+    all_.push_back(std::move(together));
+    labels_.push_back({std::move(id)});
 }
 
 void text_stacks::part(std::string_view text) {
-    for (auto& stack : all_) std::erase(stack, text);
-    std::erase_if(all_, [](const auto& stack) { return stack.size() < 2; });
+    if (const auto position = find_text(text)) {
+        std::erase(all_[*position], text);
+        if (all_[*position].size() < (labels_[*position].title.empty() ? 2U : 1U)) drop(*position);
+    }
+}
+
+std::optional<std::size_t> text_stacks::find_topic(std::string_view id) const {
+    for (std::size_t i = 0; i < labels_.size(); ++i)
+        if (labels_[i].id == id) return i;
+    return std::nullopt;
+}
+
+std::optional<std::size_t> text_stacks::find_text(std::string_view text) const {
+    if (!ever_merged_.contains(text)) return std::nullopt;
+    for (std::size_t i = 0; i < all_.size(); ++i)
+        if (holds(all_[i], text)) return i;
+    return std::nullopt;
+}
+
+void text_stacks::move(std::vector<std::string> texts, const topic_label& to) {
+    is_sorted_ = true;
+    const std::set<std::string_view> moved(texts.begin(), texts.end());
+    if (std::any_of(texts.begin(), texts.end(), [&](const std::string& text) { return ever_merged_.contains(text); }))
+        for (std::size_t i = all_.size(); i-- > 0;) {
+            std::erase_if(all_[i], [&](const std::string& text) { return moved.contains(text); });
+            if (all_[i].empty()) drop(i);
+        }
+    if (to.id.empty() || texts.empty()) return;
+    ever_merged_.insert(texts.begin(), texts.end());
+    if (const auto position = find_topic(to.id)) {
+        all_[*position].insert(all_[*position].end(), texts.begin(), texts.end());
+        return;
+    }
+    used_ids_.insert(to.id);
+    all_.push_back(std::move(texts));
+    labels_.push_back(to);
+}
+
+void text_stacks::set_title(std::size_t position, std::string title) {
+    is_sorted_ = true;
+    labels_[position].title = std::move(title);
+}
+
+void text_stacks::set_category(std::size_t position, std::string category) {
+    labels_[position].category = std::move(category);
+}
+
+void text_stacks::drop(std::size_t position) {
+    all_.erase(all_.begin() + static_cast<std::ptrdiff_t>(position));
+    labels_.erase(labels_.begin() + static_cast<std::ptrdiff_t>(position));
 }
 
 }  // namespace sawt

@@ -213,7 +213,7 @@ private:
         static constexpr std::array deeds{"open", "open", "open", "close", "close", "reveal", "hide", "show", "freeze",
             "thaw", "countdown", "round", "add", "add", "replace", "amend", "remove", "void", "restore", "stands",
             "agenda", "move", "lock", "unlock", "exclude", "cover", "uncover", "merge", "part", "hands", "format",
-            "archive", "unarchive", "unarchive", "project"};
+            "archive", "unarchive", "unarchive", "project", "sort", "sort", "retitle", "flipchart"};
         const std::string item = some_item();
         const json option = chance_.one_of(std::array{"a", "b", "1", "lab", "x"});
         json asked{{"type", "act"}, {"id", new_id()}, {"do", chance_.one_of(deeds)}};
@@ -236,6 +236,12 @@ private:
         if ((deed == "exclude" || deed == "lock") && chance_.below(2) == 0) asked["since"] = chance_.below(60);
         if (deed == "cover" || deed == "uncover") asked["word"] = chance_.one_of(std::array{"leather", "wool"});
         if (deed == "merge" || deed == "part") asked["options"] = some_terms(item, option);
+        if (deed == "sort" || deed == "retitle" || deed == "flipchart") {
+            if (!chance_.one_in(5)) asked["options"] = some_terms(item, option);
+            for (const char* name : {"from", "topic", "title"})
+                asked["what"][name] = chance_.one_of(std::array{"", "", "1", "wool"});
+            asked["what"][chance_.one_in(4) ? "remove" : "new"] = true;
+        }
         if (deed == "show") asked["view"] = chance_.one_of(std::array{"item", "groups", "join", "plan", "black"});
         say(socket_of(chance_.one_in(10) ? 1 + chance_.below(5) : 0), std::move(asked));
     }
@@ -309,6 +315,14 @@ private:
             asked.update({{"do", "plan"}, {"base", questions.size()}, {"set", {{"strategy:vision", item + new_id()}}}});
         if (name == "chart")
             asked.update({{"item", item}, {"chart", extras_.one_of(std::array{"bars", "donut", "x"})}});
+        if (name == "reissue" && item == "three") asked.update({{"do", "card_mode"}, {"mode", "paper"}});
+        if (name == "refused" && item == "two") asked.update({{"do", "paper"}, {"item", item}, {"mode", "only"}});
+        if (name == "refused" && item == "one") {
+            static constexpr std::array states{"typing", "ready", "added", "withdrawn"};
+            const entry_number step = hall_.state().last();
+            asked.update({{"do", "pile"}, {"item", item}, {"pile", "p"}, {"count", 1}, {"state", states.at(step % 4)}});
+            if (step % 3 != 0) asked["papers"] = json::parse(R"([{"ballot":{"spoiled":true}}])");
+        }
         if (name == "reset" && !extras_.one_in(3)) return;  // it renames the votes that later steps are about
         if (name == "amend")
             asked.update({{"item", item}, {"text", {{"ar", "س"}}},

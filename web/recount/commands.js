@@ -8,11 +8,14 @@ import { approvingOption } from './figures.js';
 import { orderAtClose, orderAtOpen } from './groups.js';
 import { exclude, turnLock } from './latecomers.js';
 import { applyLimits, limitAnswers } from './limits.js';
+import { followMeeting, nonVotersOf } from './meeting.js';
+import { changePile, setCardMode, setPaperMode, unfinishedPiles } from './piles.js';
 import { correctProject } from './projects.js';
 import { arrangeResponses, hideResponse } from './responses.js';
 import { correctRole } from './roles.js';
 import { ballotsOf, countRound, hasCountedBallot, isValid, keptBallots, total } from './round.js';
 import { forgetCount, isHidden, isOpening, prepareOpening, votersOf } from './sealed.js';
+import { applyBoardCommand } from './topics.js';
 import { headFault, headOf, withWordLanguages } from './settings.js';
 
 /** @typedef {import('./replay.js').Context} Context */
@@ -36,7 +39,7 @@ export function act(book, context, entry, code) {
   // One act has one id; its second entry would be an echo of the first.
   if (entry.id !== undefined && context.ids.has(`act ${entry.id}`)) return 'used-id';
   if (entry.id !== undefined) context.ids.add(`act ${entry.id}`);
-  if (entry.type === 'add') return add(book, context.weights, entry);
+  if (entry.type === 'add') return add(book, context, entry);
   if (entry.type === 'agenda') return change(book, context, entry.what);
   if (entry.type === 'reset') return reset(book, context, entry.what);
   if (entry.type === 'reveal' || entry.type === 'hide') return reveal(book.items.get(entry.item), entry.type);
@@ -44,11 +47,13 @@ export function act(book, context, entry, code) {
   if (entry.type === 'lock' || entry.type === 'unlock') return turnLock(context, entry);
   if (entry.type === 'archive' || entry.type === 'unarchive') return archive(book, context, entry.type === 'archive');
   if (['cards', 'reissue', 'revoke'].includes(entry.type)) return changeCards(book.items.values(), context, entry);
+  if (entry.type === 'card_mode') return setCardMode([...book.items.values()], context, entry);
   const item = book.items.get(entry.item);
   if (!item) return 'unknown-item';
   const round = item.rounds[item.rounds.length - 1],
     close = (/** @type {Round} */ one) => {
       if (one.status === 'closed') return;
+      for (const pile of unfinishedPiles(one)) pile.state = 'withdrawn';
       orderAtClose(context, item);
       updateEligible(context, item);
       Object.assign(one, {
@@ -57,6 +62,7 @@ export function act(book, context, entry, code) {
         attendance: attendanceAtClose(context, one, entry.voters),
         cut_off: entry.voters?.cut_off,
       });
+      one.non_voters = nonVotersOf(context, one);
       if (one.earlier_winners)
         one.has_other_winners = new Set([...one.earlier_winners, winnersByCount(item, one)]).size > 1;
       if (one.sealed) prepareOpening(one, item.params.reasons ? 1 : context.limit);
@@ -80,30 +86,36 @@ export function act(book, context, entry, code) {
       if (round.status === 'closed' && keptBallots(round) > 0)
         (round.earlier_winners ??= []).push(winnersByCount(item, round));
       item.opened ??= entry.entry;
+      round.first_opened ??= entry.entry;
       round.status = 'open';
       context.has_opened = true;
       updateEligible(context, item);
       if (!book.settled.has(item.id)) book.settled.set(item.id, item.secrecy);
       delete round.check;
       delete round.attendance;
+      delete round.non_voters;
       delete round.tie_break;
       if (round.limits) applyLimits(item, round, undefined);
       return null;
     case 'close':
       if (entry.round !== undefined && entry.round !== round.round) return 'wrong-round';
       if (item.kind !== 'vote') return 'not-a-vote';
+      if (entry.by === 'countdown' && (round.paper === 'only' || unfinishedPiles(round).length > 0))
+        return 'not-allowed';
       if (round.status === 'waiting') return 'not-open';
       close(round);
       return null;
     case 'round':
       if (round.status !== 'closed' || item.has_progress) return 'bad-act';
       item.rounds.push(fresh(round.round + 1));
+      followMeeting(book, context, item);
       return null;
     case 'replace':
     case 'remove':
-      if (item.rounds.some((each) => votersOf(each).size + each.hands.size > 0)) return 'has-ballots';
+      if (item.rounds.some((each) => votersOf(each).size + each.hands.size + each.flip_chart.size > 0))
+        return 'has-ballots';
       if (round.status === 'open') return 'bad-act';
-      if (entry.type === 'replace') return replace(book, context.weights, item, entry.what);
+      if (entry.type === 'replace') return replace(book, context, item, entry.what);
       book.items.delete(item.id);
       return null;
     case 'role':
@@ -117,6 +129,10 @@ export function act(book, context, entry, code) {
     case 'cover':
     case 'uncover':
       return hideResponse(item, entry);
+    case 'sort':
+    case 'retitle':
+    case 'flipchart':
+      return applyBoardCommand(item, entry);
     case 'merge':
     case 'part':
     case 'categorise':
@@ -136,6 +152,10 @@ export function act(book, context, entry, code) {
       return item.kind === 'vote' ? stand(item, entry) : 'not-a-vote';
     case 'tiebreak':
       return item.kind === 'vote' ? breakTie(item, entry) : 'not-a-vote';
+    case 'pile':
+      return item.kind === 'vote' ? changePile(context, item, round, entry) : 'not-a-vote';
+    case 'paper':
+      return item.kind === 'vote' ? setPaperMode(context, item, round, entry) : 'not-a-vote';
     case 'hands':
       if (item.kind !== 'vote') return 'not-a-vote';
       if (context.has_cards !== (entry.cards === true)) return 'bad-act';
@@ -210,7 +230,10 @@ function annul(item, entry, close) {
 export function officialRound(item) {
   const may = item.rounds.filter(
     (round) =>
-      round.status === 'closed' && !isOpening(round) && round.void === undefined && hasCountedBallot(item, round),
+      round.status === 'closed' &&
+      !isOpening(round) &&
+      round.void === undefined &&
+      (round.flip_chart.size > 0 || hasCountedBallot(item, round)),
   );
   return may.find(({ round }) => round === item.named) ?? may[may.length - 1];
 }
@@ -258,9 +281,9 @@ function raise(item, round, { option, count }, most) {
   return null;
 }
 
-/** Another wording; that voting was open under the earlier one is not forgotten. @param {Recount} book @param {Record<string, string>} weights @param {Item} old @param {any} what */
-function replace(book, weights, old, what) {
-  const item = made(what, weights);
+/** Another wording; that voting was open under the earlier one is not forgotten. @param {Recount} book @param {Context} context @param {Item} old @param {any} what */
+function replace(book, context, old, what) {
+  const item = followMeeting(book, context, made(what, context.weights));
   if (item.id !== old.id || unsettles(book, item)) return 'bad-act';
   if (!hasSources(book, what)) return 'bad-agenda';
   book.items.set(old.id, item);
@@ -293,9 +316,9 @@ function unsettles(book, item) {
   return was !== undefined && was !== item.secrecy;
 }
 
-/** @param {Recount} book @param {Record<string, string>} weights @param {any} entry */
-function add(book, weights, entry) {
-  const item = made(entry.what, weights);
+/** @param {Recount} book @param {Context} context @param {any} entry */
+function add(book, context, entry) {
+  const item = followMeeting(book, context, made(entry.what, context.weights));
   if (book.items.has(item.id)) return 'bad-act';
   if (!hasSources(book, entry.what)) return 'bad-agenda';
   if (entry.after !== undefined && !book.items.has(entry.after)) return 'unknown-item';
@@ -323,12 +346,18 @@ function change(book, context, what) {
     head = headOf(what, context),
     items = what.items?.map((/** @type {any} */ one) => made(withWordLanguages(one, head), head.weights));
   if (headFault(context, head, old, book.settled, items)) return 'bad-act';
-  if (items?.some((/** @type {Item} */ item) => unsettles(book, item))) return 'bad-act';
+  if (
+    items?.some(
+      (/** @type {Item} */ item) => book.settled.has(item.id) && unsettles(book, followMeeting(book, context, item)),
+    )
+  )
+    return 'bad-act';
   Object.assign(context, head);
   book.title = what.title ?? book.title;
   if (items) book.items = new Map(items.map((/** @type {Item} */ item) => [item.id, item]));
   else
     for (const item of old) if (!book.settled.has(item.id)) item.params = weighed(item.method, item.own, head.weights);
+  for (const item of book.items.values()) followMeeting(book, context, item);
   return null;
 }
 
@@ -343,7 +372,7 @@ function reset(book, context, what) {
   /** @type {Item[]} */
   const items = what.items.map((/** @type {any} */ one) => made(withWordLanguages(one, context), context.weights));
   if (items.some(({ id }) => book.settled.has(id))) return 'bad-act';
-  book.items = new Map(items.map((item) => [item.id, item]));
+  book.items = new Map(items.map((item) => [item.id, followMeeting(book, context, item)]));
   context.participants.clear();
   context.named.clear();
   context.merge_order = [];
@@ -378,8 +407,9 @@ const weighed = (method, own, weights) =>
 /** A parameter that is null counts as absent, but null weights still replace those of the groups. @param {Record<string, any>} params */
 function ownParams(params) {
   const given = Object.fromEntries(Object.entries(params).filter(([, value]) => value !== null));
-  // Only a workshop with voting cards accepts a quorum without `eligible`.
-  if (given.quorum !== undefined) given.eligible ??= 'cards';
+  // Only a workshop with voting cards or members accepts a quorum without `eligible`.
+  if (given.quorum !== undefined || given.majority_of === 'members') given.eligible ??= 'cards';
+  if ((given.majority_of ?? 'cast') !== 'cast') given.group_weights ??= {};
   return params.group_weights === null ? { ...given, group_weights: {} } : given;
 }
 
@@ -420,11 +450,14 @@ function fresh(round) {
     superseded: 0,
     refused: 0,
     void_options: new Map(),
-    merged: [],
+    topics: [],
+    topic_ids: new Set(),
+    flip_chart: new Map(),
     moved: new Map(),
     excluded: new Set(),
     on_tablet: new Set(),
     hands: new Map(),
+    piles: new Map(),
     corrected: new Map(),
     to_open: 0,
     newest_code: '',

@@ -3,6 +3,7 @@
 import { officialRound } from './commands.js';
 import { mismatches } from './differences.js';
 import { METHODS } from '../shared/question_types.js';
+import { termHash } from '../shared/term_of.js';
 import { decimalsFor, own } from './numbers.js';
 import { describeRound, votesOf } from './results.js';
 import { ballotsOf } from './round.js';
@@ -43,6 +44,19 @@ function leadingTerms(result, shown) {
   return {
     ...result,
     ...{ scores: pick(result.scores), spellings: pick(result.spellings), categories: pick(result.categories) },
+    flip_chart: Object.fromEntries(Object.entries(result.flip_chart ?? {}).filter(([term]) => kept.has(term))),
+    topics: result.topics
+      ?.slice(0, shown.topics?.length)
+      .map((/** @type {{terms: string[]}} */ topic, /** @type {number} */ at) => ({
+        ...topic,
+        terms: filter(topic.terms),
+        omitted:
+          shown.topics?.[at].omitted &&
+          topic.terms
+            .filter((term) => !kept.has(term))
+            .map(termHash)
+            .join(''),
+      })),
     untold: all.length - kept.size,
     winners: filter(result.winners),
     tie: tie && { ...tie, options: filter(tie.options) },
@@ -89,7 +103,8 @@ function compareResult(round, whole, shown, check) {
   for (const name of ['ballots', 'empty', 'invalid', 'counted', 'weight'])
     check(`turnout-${name}`, turnout[name], shown.turnout?.[name]);
   check('quorum', turnout.quorum_met, shown.turnout?.quorum_met);
-  for (const field of ['turnout', 'superseded']) check('detail', turnout[field], shown.turnout?.[field], { field });
+  for (const field of ['turnout', 'superseded', 'spoiled'])
+    check('detail', turnout[field], shown.turnout?.[field], { field });
   if (round.corrected.size === 0) check('detail', undefined, shown.translations, { field: 'translations' });
 
   const compared = ['scores', 'base', 'turnout', 'decision', 'translations', 'universes', ...Object.keys(NAMED_FIELDS)],
@@ -184,7 +199,7 @@ function compareNotices(mine, shown, check) {
 function compareRound(item, round, mine, shown, check) {
   for (const name of /** @type {const} */ (['status', 'ballots', 'check', 'voters']))
     check(name, mine[name], shown[name]);
-  for (const name of /** @type {const} */ (['hands', 'tablet']))
+  for (const name of /** @type {const} */ (['hands', 'tablet', 'paper']))
     check(name, mine.channels?.[name] ?? 0, shown.channels?.[name] ?? 0);
   for (const name of /** @type {const} */ (['excluded', 'refused'])) check(name, mine[name], shown[name] ?? 0);
   check('void', mine.void !== undefined, shown.void !== undefined);

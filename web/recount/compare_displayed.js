@@ -7,6 +7,8 @@ import { compareVote } from './compare.js';
 import { mismatches } from './differences.js';
 import { decides, METHODS } from '../shared/question_types.js';
 import { votesOf } from './results.js';
+import { exact } from './numbers.js';
+import { rulesIn } from './round.js';
 
 /** @typedef {import('./compare.js').Difference} Difference */
 /** @typedef {import('./compare.js').Verdict} Verdict */
@@ -22,7 +24,7 @@ const names = (...lists) => lists.join(' ').split(' ');
 export const NOT_DISPLAYED = {
   vote: names(
     // For preparing the workshop.
-    'speaker_note outdated originals carries based_on settled',
+    'speaker_note outdated originals carries based_on settled own_rules',
     // For running the vote on phones and the projector.
     'shuffle results batch seconds ends then covered previous chart reasons',
     // For the plan and the documents, which are not verified here.
@@ -31,7 +33,7 @@ export const NOT_DISPLAYED = {
   // For the ballot and the plan.
   option: names('detail answers objective image from'),
   // For the console's controls.
-  record: names('seen reopened edited hands voted_on opened limits'),
+  record: names('seen reopened edited hands paper piles voted_on flip_chart opened limits'),
   // The message's envelope, and progress while a vote is open.
   tally: names('type item entry whole since needs'),
 };
@@ -54,11 +56,13 @@ const optionTexts = (vote) => vote?.options?.map((/** @type {Members} */ { id, t
 function expectedVote(item) {
   const { ballot, form, unit, has_shares } = METHODS[item.method],
     chart = chartLayoutOf(item.method, item.own ?? {}, item.options.length, decides(item) && !item.approving),
+    quorums = item.rounds.map((round) => String(exact(rulesIn(item, round).quorum ?? 0))),
     last = item.rounds[item.rounds.length - 1];
   return {
     ...without(item.agenda, ['params', 'options']),
     ...{ kind: 'vote', title: item.title, options: item.options, secrecy: item.secrecy, runoff_of: item.runoff_of },
-    params: item.own,
+    params: { ...item.own, ...last.rules },
+    quorums: new Set(quorums).size > 1 ? quorums : undefined,
     form: { ballot, result: form, unit, shares: has_shares, chart },
     ...{ decides: decides(item), in_favour: item.approving, stands: officialRound(item)?.round },
     ...{ status: last.status, round: last.round, check: last.check, revealed: !!last.is_revealed },
@@ -80,9 +84,11 @@ const voteDifferences = (item, vote) =>
 function roundDifferences(round, listed, { record, tally }) {
   const in_tally = ['voters', 'result', 'sheet', 'groups', 'explained'],
     of_tally = Object.fromEntries([...in_tally, 'round', 'ballots', 'channels'].map((name) => [name, listed[name]]));
+  // Once a round is sorted, the page displays the topics of its result instead.
+  const stacks = round.is_sorted ? record.stacks : round.topics.map(({ terms }) => terms);
   return [
     ...differencesOf(
-      { ...without(listed, [...in_tally, ...NOT_DISPLAYED.record]), stacks: round.merged },
+      { ...without(listed, [...in_tally, ...NOT_DISPLAYED.record]), stacks },
       without(record, NOT_DISPLAYED.record),
     ),
     // A long result says that it is no longer short once the rest has been fetched.

@@ -3,7 +3,7 @@
 import { METHODS, decides } from '../shared/question_types.js';
 import { Fraction, whole, zero } from './methods/count.js';
 import { exact, own } from './numbers.js';
-import { ballotsOf, countRound, eligibleOf, handsOf } from './round.js';
+import { ballotsOf, countRound, eligibleOf, handsOf, rulesIn } from './round.js';
 
 /** @typedef {import('./methods/count.js').Result} Result */
 /** @typedef {import('./replay.js').Item} Item */
@@ -25,24 +25,38 @@ import { ballotsOf, countRound, eligibleOf, handsOf } from './round.js';
 /** @param {bigint} a @param {bigint} b @returns {bigint} */
 const gcd = (a, b) => (b ? gcd(b, a % b) : a);
 
+/** What a majority is a share of. @param {Item} item @param {Round} round @param {Result} result */
+function majorityBase(item, round, { turnout }) {
+  const { majority_of = 'cast' } = item.params;
+  if (majority_of === 'cast') return exact(turnout.weight);
+  const ballots = Number(turnout.ballots),
+    present = ballots + (round.non_voters ?? 0),
+    members = eligibleOf(item, round) ?? present;
+  return whole(majority_of === 'members' ? members : Math.max(ballots, Math.min(present, members)));
+}
+
 /**
- * The least number of votes above a limit. With weights, votes come in steps of a fraction of a ballot.
- * @param {Fraction} limit @param {Item} item @param {Result} result
+ * The least number of votes that is a majority. With weights, votes come in steps of a fraction of a ballot.
+ * @param {Fraction} base @param {Item} item @param {Result} result
  */
-function neededAbove(limit, { params }, { scores, turnout }) {
+function votesNeeded(base, { params }, { scores, turnout }) {
   const weights = params.group_mode === 'share' ? [] : Object.values(params.group_weights ?? {}),
     steps = [turnout.weight, ...Object.values(scores), ...weights]
       .map(exact)
       .reduce((all, { below }) => (all * below) / gcd(all, below), 1n);
-  return String(new Fraction(limit.times(whole(steps)).floor() + 1n, steps));
+  const limit = exact(params.majority ?? '1/2').times(base),
+    below = limit.times(whole(steps)).floor(),
+    is_enough = params.majority_rule === 'at_least' && below > 0n && new Fraction(below, steps).equals(limit);
+  return new Fraction(is_enough ? below : below + 1n, steps);
 }
 
-/** A motion needs more than its majority, or else more than half. @param {Item} item @param {string} in_favour @param {Round} round @param {Result} result @returns {Decision} */
+/** A motion needs its majority, or else more than half. @param {Item} item @param {string} in_favour @param {Round} round @param {Result} result @returns {Decision} */
 function decideMotion(item, in_favour, round, result) {
-  const limit = exact(item.params.majority ?? '1/2').times(exact(result.turnout.weight)),
+  const base = majorityBase(item, round, result),
+    needed = votesNeeded(base, item, result),
     best = exact(result.scores[in_favour]),
-    numbers = { needed: neededAbove(limit, item, result), best: String(best), of: result.turnout.weight };
-  if (best.compare(limit) <= 0) return { is: 'rejected', ...numbers };
+    numbers = { needed: String(needed), best: String(best), of: String(base) };
+  if (best.compare(needed) < 0) return { is: 'rejected', ...numbers };
   return round.void_options.has(in_favour)
     ? { is: 'void', ...numbers }
     : { is: 'adopted', options: [in_favour], ...numbers };
@@ -52,21 +66,21 @@ function decideMotion(item, in_favour, round, result) {
 function decideSelection(item, round, result) {
   const { form } = METHODS[item.method],
     { majority, seats = 1 } = item.params,
-    limit = majority === undefined ? null : exact(majority).times(exact(result.turnout.weight)),
+    base = majorityBase(item, round, result),
+    needed = majority === undefined ? null : votesNeeded(base, item, result),
     isVoid = (/** @type {string} */ id) => round.void_options.has(id);
   /** @type {Omit<Decision, 'is'>} */
   const decision = {};
-  if (limit) {
+  if (needed) {
     const scores = Object.values(result.scores).map(exact);
-    decision.needed = neededAbove(limit, item, result);
+    decision.needed = String(needed);
     decision.best = String(scores.reduce((a, b) => (a.compare(b) >= 0 ? a : b), zero));
-    decision.of = result.turnout.weight;
+    decision.of = String(base);
   }
+  const isEnough = (/** @type {Fraction} */ score) => (needed ? score.compare(needed) >= 0 : score.compare(zero) > 0);
   /** @param {string} id */
   const qualifies = (id) =>
-    form === 'sums'
-      ? exact(own(result.scores, id)).compare(limit ?? zero) > 0
-      : form !== 'committee' || own(result.scores, id) !== null;
+    form === 'sums' ? isEnough(exact(own(result.scores, id))) : form !== 'committee' || own(result.scores, id) !== null;
 
   /** @type {string[]} */
   let open = [],
@@ -122,11 +136,12 @@ function decide(item, round, result) {
   if (round.void !== undefined) return { is: 'void' };
   if (round.withheld_under)
     return { is: 'withheld', best: String(ballotsOf(round) - handsOf(round)), needed: String(round.withheld_under) };
-  if (turnout.counted === '0') return { is: 'empty' };
+  if (round.paper === 'only' && round.corrected.size > 0) return { is: 'opinion' };
+  if (turnout.counted === '0' && !round.flip_chart?.size) return { is: 'empty' };
   if (!decides(item)) return { is: 'opinion' };
   if (turnout.quorum_met === false) {
     const eligible = exact(eligibleOf(item, round)),
-      needed = -zero.minus(eligible.times(exact(item.params.quorum))).floor();
+      needed = -zero.minus(eligible.times(exact(rulesIn(item, round).quorum))).floor();
     return { is: 'no-quorum', needed: String(needed), best: turnout.ballots, of: String(eligible) };
   }
   return item.in_favour ? decideMotion(item, item.in_favour, round, result) : decideSelection(item, round, result);

@@ -27,10 +27,10 @@ const wordingsOf = (text) => (typeof text === 'string' ? [text] : Object.values(
 const bareTerm = (vote, term) => (vote.params.reasons ? term.slice(term.indexOf(' ') + 1) : term);
 
 /** @param {string} term */
-const isDistinctive = (term) => [...term].length >= 20 || term.replace(/\D/g, '').length >= 7;
+export const isDistinctive = (term) => [...term].length >= 20 || term.replace(/\D/g, '').length >= 7;
 
 /** As whole words, or by one of its long numbers. @param {string} text @param {string} term */
-function repeats(text, term) {
+export function repeats(text, term) {
   for (let at = text.indexOf(term); at >= 0; at = text.indexOf(term, at + 1))
     if (!/[\p{L}\p{N}]$/u.test(text.slice(0, at)) && !/^[\p{L}\p{N}]/u.test(text.slice(at + term.length))) return true;
   return Array.from(term.match(/\d{7,}/g) ?? []).some((number) => text.includes(number));

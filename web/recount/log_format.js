@@ -7,7 +7,9 @@ export const ENTRY_TYPES = new Set(
     'workshop join ballot sealed opened format archive unarchive',
     'open close reveal hide show freeze thaw countdown round add replace amend remove void restore stands',
     'refused agenda move lock unlock exclude cover uncover merge part hands project',
+    'sort retitle flipchart',
     'categorise questions moderate ask upvote cards reissue revoke tiebreak chart reset update role plan limit register',
+    'pile paper card_mode',
   ].flatMap((line) => line.split(' ')),
 );
 

@@ -5,6 +5,7 @@
 import { joinedBytes, toBase64 } from '../shared/bytes.js';
 import { createTree, shortCode } from '../shared/merkle.js';
 import { needsNewerVersion } from './log_format.js';
+import { followMeeting } from './meeting.js';
 import { act, made } from './commands.js';
 import { createHiddenText } from './hidden_text.js';
 import { updateRunoffs } from './runoffs.js';
@@ -30,6 +31,8 @@ const NAME_BYTES_MAX = 320;
  * @property {number} superseded ballots that the same voter replaced
  * @property {number} refused ballots that the server refused before they reached the log
  * @property {import('./attendance.js').Attendance} [attendance] who could vote, fixed when it was closed
+ * @property {{eligible?: number | 'cards', quorum?: string | number}} [rules] in force, if the meeting has rules
+ * @property {number} [non_voters] present at the close, but without a ballot
  * @property {number} [eligible] how many were entitled to vote, where the voting cards decide that
  * @property {number} [cards_present] voting cards that had been claimed when it closed
  * @property {boolean} [had_cards_changed] cards were issued or revoked while it was open
@@ -51,7 +54,13 @@ const NAME_BYTES_MAX = 320;
  * @property {Map<string, number>} corrected the entry of the facilitator's last correction, by project
  * @property {Map<string, {whole: boolean, title?: boolean}>} [hidden_projects] what the facilitator hid, by project
  * @property {Map<string, number>} hands that were raised, by option: ballots without voters, of no group
- * @property {string[][]} merged lists of written responses that the facilitator merged, as terms
+ * @property {Map<string, import('./piles.js').Pile>} piles of paper ballots, by id
+ * @property {'mixed'|'only'} [paper] `only` refuses phones
+ * @property {number} [first_opened] the entry that first opened it
+ * @property {{id: string, title: string, category: string, terms: string[]}[]} topics written responses that were sorted or merged
+ * @property {Set<string>} topic_ids all that were ever used
+ * @property {boolean} [is_sorted] on the board
+ * @property {Map<string, {text: string, category: string, count: number}>} flip_chart ideas from paper, by term
  * @property {Map<string, string>} moved the category to which the facilitator moved a term
  * @property {(import('./methods/count.js').Ballot & {n: number})[]} [distinct] cache of its different ballots
  * @property {Set<string>} [terms] cache of its written responses
@@ -236,7 +245,7 @@ function apply(book, context, entry, code) {
     book.title = entry.agenda.title;
     Object.assign(context, headOf(entry.agenda));
     for (const what of entry.agenda.items ?? [])
-      book.items.set(what.id, made(withWordLanguages(what, context), context.weights));
+      book.items.set(what.id, followMeeting(book, context, made(withWordLanguages(what, context), context.weights)));
     return null;
   }
   if (entry.type === 'format') return null;
@@ -306,6 +315,7 @@ function cast(book, context, entry) {
   const round = item.rounds[item.rounds.length - 1];
   if (entry.round !== round.round) return 'wrong-round';
   if (round.status !== 'open') return round.status === 'closed' ? 'closed' : 'not-open';
+  if (round.paper === 'only' && entry.channel !== 'tablet') return 'on-paper';
   if (exceedsCards(context, item, entry.voter)) return 'card-needed';
   const reason = entry.type === 'sealed' ? seal(round, entry) : take(context, item, round, entry);
   if (reason === null) round.on_tablet[entry.channel === 'tablet' ? 'add' : 'delete'](entry.voter);

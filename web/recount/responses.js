@@ -2,10 +2,10 @@
 
 import { isReasonCategory, termOf } from './methods/count.js';
 import { own } from './numbers.js';
-import { countRound } from './round.js';
+import { countBallot } from './round.js';
 import { isHidden } from './sealed.js';
 
-const TEXTS_MAX = 100;
+export const TEXTS_MAX = 100;
 
 /** @typedef {import('./replay.js').Item} Item */
 /** @typedef {import('./replay.js').Round} Round */
@@ -26,13 +26,50 @@ export function hideResponse(item, { type, word, text }) {
   return null;
 }
 
-/** The new list takes the position of the first list that it absorbs. @param {string[][]} lists @param {string[]} terms */
-function merge(lists, terms) {
-  const listOf = (/** @type {string} */ term) => lists.find((list) => list.includes(term)) ?? [],
-    together = [...new Set(terms.flatMap((term) => [term, ...listOf(term)]))],
-    first = terms.map(listOf).find((list) => list.length > 0);
-  if (!first) return [...lists, together];
-  return lists.flatMap((list) => (list === first ? [together] : together.includes(list[0]) ? [] : [list]));
+/** The terms of each logged ballot. Sorting alternates with voting, so no step may count the round. @type {WeakMap<object, string[]>} */
+const ballot_terms = new WeakMap();
+
+/** Whether a counted ballot or a flip chart has the term, hidden or not. @param {Item} item @param {Round} round @param {string} term */
+export function isWritten(item, round, term) {
+  round.terms ??= new Set(
+    [...round.ballots].flatMap(([voter, cast]) => {
+      if (round.excluded.has(voter)) return [];
+      const terms = ballot_terms.get(cast) ?? Object.keys(countBallot(item, cast.ballot, cast.group).scores);
+      ballot_terms.set(cast, terms);
+      return terms;
+    }),
+  );
+  return round.terms.has(term) || round.flip_chart.has(term);
+}
+
+/** @param {Round} round @param {string} term */
+const topicWith = ({ topics }, term) => topics.find(({ terms }) => terms.includes(term));
+
+/** The first topic that is involved absorbs the others. @param {Round} round @param {string[]} terms */
+function merge(round, terms) {
+  const involved = terms.flatMap((term) => topicWith(round, term) ?? []),
+    together = [...new Set(terms.flatMap((term) => [term, ...(topicWith(round, term)?.terms ?? [])]))];
+  round.topics = round.topics.filter((topic) => topic === involved[0] || !involved.includes(topic));
+  if (involved[0]) return void (involved[0].terms = together);
+  let number = 1;
+  while (round.topic_ids.has(String(number))) number++;
+  round.topic_ids.add(String(number));
+  round.topics.push({ id: String(number), title: '', category: '', terms: together });
+}
+
+/** @param {Round} round @param {string} term */
+function part(round, term) {
+  const topic = topicWith(round, term);
+  if (!topic) return;
+  topic.terms = topic.terms.filter((other) => other !== term);
+  if (topic.terms.length < (topic.title ? 1 : 2)) round.topics = round.topics.filter((other) => other !== topic);
+}
+
+/** @param {Round} round @param {string} term @param {string} category */
+function categorise(round, term, category) {
+  const topic = topicWith(round, term);
+  for (const moved of topic?.terms ?? [term]) round.moved.set(moved, category);
+  if (topic?.category) topic.category = category;
 }
 
 /** `merge`, `part` and `categorise`. @param {Item} item @param {any} entry @returns {string | null} why it is refused */
@@ -47,31 +84,31 @@ export function arrangeResponses(item, { type, round: number = item.rounds.lengt
           : item.params.categories?.some((/** @type {{id: string}} */ { id }) => id === category))
       : round.status === 'closed';
   if (!is_allowed) return 'bad-act';
-  const written = (round.terms ??= new Set(Object.keys(countRound(item, round, undefined, { hidden: null }).scores))),
-    terms = [...new Set(/** @type {string[]} */ (options).map((text) => termNamed(item, text)))];
-  if (terms.length < (type === 'merge' ? 2 : 1) || terms.some((term) => !written.has(term) || item.hidden.has(term)))
+  const terms = [...new Set(/** @type {string[]} */ (options).map((text) => termNamed(item, text)))];
+  if (
+    terms.length < (type === 'merge' ? 2 : 1) ||
+    terms.some((term) => !isWritten(item, round, term) || item.hidden.has(term))
+  )
     return 'bad-act';
-  if (type === 'merge') round.merged = merge(round.merged, terms);
-  else if (type === 'part')
-    round.merged = round.merged
-      .map((list) => list.filter((term) => !terms.includes(term)))
-      .filter((list) => list.length > 1);
-  else
-    for (const term of terms)
-      for (const moved of round.merged.find((list) => list.includes(term)) ?? [term]) round.moved.set(moved, category);
+  if (type === 'merge') merge(round, terms);
+  else for (const term of terms) (type === 'part' ? part : categorise)(round, term, category);
   return null;
 }
 
 /** @param {Round} round @param {import('./methods/count.js').Result} result @returns {string[][]} as far as the result has their terms */
 export const mergedIn = (round, { scores }) =>
-  round.merged.map((list) => list.filter((term) => own(scores, term) !== undefined)).filter((list) => list.length > 1);
+  round.topics
+    .map(({ terms }) => terms.filter((term) => own(scores, term) !== undefined))
+    .filter((list) => list.length > 1);
 
-/** A merged response is in the categories of the first one in its list. @param {Round} round @param {import('./methods/count.js').Result} result */
+/** A merged response is in its topic's category, or else in those of the first one in its list. @param {Round} round @param {import('./methods/count.js').Result} result */
 export function applyCategories(round, result) {
   if (!result.categories) return;
   const categories = new Map(Object.entries(result.categories));
   for (const [term, category] of round.moved) if (categories.has(term)) categories.set(term, [category]);
   for (const [first, ...others] of mergedIn(round, result))
     for (const term of others) categories.set(term, categories.get(first));
+  for (const { category, terms } of round.topics)
+    for (const term of terms) if (category && categories.has(term)) categories.set(term, [category]);
   result.categories = Object.fromEntries(categories);
 }

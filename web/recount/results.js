@@ -12,6 +12,7 @@ import { noticesOf } from './notices.js';
 import { applyCategories, mergedIn } from './responses.js';
 import { ballotsOf, channelsOf, countRound, shiftOf, total } from './round.js';
 import { isHidden } from './sealed.js';
+import { topicsIn } from './topics.js';
 
 /** @typedef {import('./methods/count.js').Result} Result */
 /** @typedef {import('./replay.js').Item} Item */
@@ -65,6 +66,7 @@ function describeResult({ context }, item, round, present) {
     groups.map(({ id }) => id),
   );
   applyCategories(round, result);
+  if (round.is_sorted) result.topics = topicsIn(item, round, result);
   const ranked = merged.length > 0 && !decides(item) ? countRound(item, round, undefined, { merged }) : result;
   return {
     result,

@@ -14,6 +14,19 @@ export const total = (numbers) => [...numbers].reduce((all, n) => all + n, 0);
 /** @param {Round} round */
 export const handsOf = ({ hands }) => total(hands.values());
 
+/** The papers of the piles that were added. @param {Round} round */
+export const papersOf = ({ piles }) =>
+  total([...piles.values()].map(({ state, papers }) => (state === 'added' ? papers.length : 0)));
+
+/** @param {unknown} ballot */
+export const isSpoiled = (ballot) => JSON.stringify(ballot) === '{"spoiled":true}';
+
+/** The spoiled papers among the blank ballots. @param {Item} item @param {Round} round */
+export const spoiledIn = (item, round) =>
+  papersOf(round) === 0
+    ? 0
+    : [...round.ballots.values()].filter(({ ballot, group }) => isSpoiled(ballot) && isValid(item, {}, group)).length;
+
 /** The last ballot of each voter who is not excluded, and raised hands. @param {Round} round */
 export const ballotsOf = (round) => votersOf(round).size - round.excluded.size + handsOf(round);
 
@@ -24,12 +37,17 @@ export const keptBallots = (round) => votersOf(round).size + handsOf(round);
 export function channelsOf(round) {
   const hands = handsOf(round),
     tablet = [...round.on_tablet].filter((voter) => !round.excluded.has(voter)).length;
-  return hands + tablet > 0 ? { phone: ballotsOf(round) - hands - tablet, hands, tablet } : undefined;
+  const paper = papersOf(round),
+    others = hands + tablet + paper;
+  return others > 0 ? { phone: ballotsOf(round) - others, hands, tablet, ...(paper > 0 && { paper }) } : undefined;
 }
 
+/** The parameters `eligible` and `quorum` in force. @param {Item} item @param {Round} round @returns {Record<string, any>} */
+export const rulesIn = ({ params }, round) => round.rules ?? params;
+
 /** The number of eligible voters, if the vote has one. @param {Item} item @param {Round} round @returns {number | undefined} */
-export const eligibleOf = ({ params }, round) =>
-  round.eligible ?? (params.eligible === 'cards' ? undefined : params.eligible);
+export const eligibleOf = (item, round) =>
+  round.eligible ?? (rulesIn(item, round).eligible === 'cards' ? undefined : rulesIn(item, round).eligible);
 
 /**
  * A logged ballot as a ballot file has it. Its own fields cannot set its weight, and one that is no object gets the weight that makes it
@@ -51,6 +69,9 @@ const fileOf = ({ method, options, params }, ballots, changes) => ({
 
 /** @param {Item} item @param {unknown} content @param {string} group */
 export const isValid = (item, content, group) => turnoutOf(fileOf(item, [asBallot(content, group)])).invalid === '0';
+
+/** As if it were the only one. @param {Item} item @param {unknown} content @param {string} group */
+export const countBallot = (item, content, group) => count(fileOf(item, [asBallot(content, group)]));
 
 /** @param {Round} round */
 const included = ({ ballots, excluded }) => [...ballots].filter(([voter]) => !excluded.has(voter));
@@ -82,9 +103,21 @@ export const hasCountedBallot = (item, round) =>
  */
 export function countRound(item, round, groups, changes) {
   const ballots = distinctBallots(round).filter(({ group = '' }) => !groups || groups.includes(group)),
-    scope = groups ? { group_weights: {}, group_mode: 'multiplier' } : { eligible: eligibleOf(item, round) },
-    result = count(fileOf(item, ballots, { ...scope, hidden: item.hidden, ...round.limits, ...changes }));
+    scope = groups
+      ? { group_weights: {}, group_mode: 'multiplier' }
+      : { eligible: eligibleOf(item, round), quorum: rulesIn(item, round).quorum },
+    result = count(
+      fileOf(item, ballots, {
+        ...scope,
+        hidden: item.hidden,
+        flip_chart: groups ? null : round.flip_chart,
+        ...round.limits,
+        ...changes,
+      }),
+    );
   if (round.superseded > 0 && !groups) result.turnout.superseded = String(round.superseded);
+  const spoiled = groups ? 0 : spoiledIn(item, round);
+  if (spoiled > 0) result.turnout.spoiled = String(spoiled);
   if (item.method === 'delphi') {
     delete result.rounds;
     delete result.shifts;

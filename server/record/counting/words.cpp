@@ -17,6 +17,7 @@
 #include "ranking.hpp"
 #include "reason_category.hpp"
 #include "word_terms.hpp"
+#include "written_terms.hpp"
 
 #include <sawt/locales.hpp>
 
@@ -304,6 +305,35 @@ private:
 std::optional<std::string> term_of(std::string_view text, const counting_rule& vote) {
     const auto* rule = dynamic_cast<const words*>(&vote);
     return rule == nullptr ? term_of(text) : rule->term_named(text);
+}
+
+written_term find_written_term(std::span<const tally* const> tallies, const std::string& term) {
+    written_term all;
+    std::map<std::string_view, std::int64_t> spellings;
+    for (const tally* part : tallies) {
+        const auto& terms = dynamic_cast<const words_tally&>(*part).terms();
+        const auto found = terms.find(term);
+        if (found == terms.end()) continue;
+        all.ballots += static_cast<std::uint64_t>(found->second.all.ballots);
+        for (const auto& [spelling, sum] : found->second.spellings) spellings[spelling] += sum.ballots;
+        for (const auto& [position, sum] : found->second.categories) all.categories |= 1U << position;
+    }
+    std::int64_t most = 0;
+    for (const auto& [spelling, ballots] : spellings) {
+        if (ballots < most) continue;
+        most = ballots;
+        all.spelling = spelling;
+    }
+    return all;
+}
+
+std::vector<std::string_view> list_written_terms(std::span<const tally* const> tallies) {
+    std::vector<std::string_view> all;
+    for (const tally* part : tallies)
+        for (const auto& [term, sums] : dynamic_cast<const words_tally&>(*part).terms()) all.emplace_back(term);
+    std::sort(all.begin(), all.end());
+    all.erase(std::unique(all.begin(), all.end()), all.end());
+    return all;
 }
 
 std::shared_ptr<const counting_rule> make_words(const rule_spec& spec) { return std::make_shared<words>(spec); }

@@ -28,6 +28,7 @@ ballot_box ballot_box::clone() const {
     ballot_box copy(rule_, weighting_, entitled_);
     for (const auto& [group, of_group] : parts_) copy.parts_.emplace(group, std::make_shared<part>(of_group->clone()));
     copy.superseded_ = superseded_;
+    copy.spoiled_ = spoiled_;
     return copy;
 }
 
@@ -86,6 +87,14 @@ turnout ballot_box::cast() const {
     for (const auto& [group, of_group] : parts_)
         of_group->enter(all, factor_of(group, of_group->weight.total(), weighting_));
     all.superseded = superseded_;
+    all.spoiled = spoiled_;
+    return all;
+}
+
+std::vector<const tally*> ballot_box::tallies() const {
+    std::vector<const tally*> all;
+    all.reserve(parts_.size());
+    for (const auto& [group, of_group] : parts_) all.push_back(of_group->votes.get());
     return all;
 }
 

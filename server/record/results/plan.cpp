@@ -5,7 +5,9 @@
 #include "server/record/results/plan_priorities.hpp"
 #include "server/record/results/plan_projects.hpp"
 #include "server/record/results/shares.hpp"
+#include "server/record/state/act_reading.hpp"
 
+#include <sawt/content.hpp>
 #include <sawt/explain.hpp>
 #include <sawt/participation.hpp>
 #include <sawt/role.hpp>
@@ -18,6 +20,26 @@
 namespace sawt {
 
 namespace {
+
+// Of a sorted round, the number that the projector shows for these ideas and their topics.
+std::size_t count_source_ideas(const workshop& state, const option_source& from) {
+    const item_state* source = state.find(from.item);
+    const vote_round* round = source == nullptr ? nullptr : source->round(from.round);
+    if (round == nullptr || !round->stacks.is_sorted()) return from.options.size();
+    std::set<std::string> named;
+    for (const std::string& text : from.options) named.insert(term_in(source->plan, text));
+    const outcome shown =
+        shown_content(source->plan, *round, {round->box->cast(), round->box->count(), {}, {}, {}}).total;
+    rational all;
+    for (const shown_topic& topic : shown_topics(source->plan, *round, shown)) {
+        std::size_t found = 0;
+        for (const std::string& term : topic.terms) found += named.erase(term);
+        if (found > 0) all += topic.ideas;
+    }
+    for (std::size_t i = 0; i < shown.terms.size(); ++i)
+        if (named.contains(shown.terms[i])) all += shown.scores[i].value_or(0);
+    return static_cast<std::size_t>(to_double(all));
+}
 
 using nlohmann::json;
 
@@ -190,7 +212,7 @@ private:
         objective.answers = answered_lines(of_, one);
         objective.tied_with = passed_over_for(vote, id);
         objective.runoff = runoff_won_by(of_, vote, id, admits_);
-        for (const option_source& from : one.from) objective.ideas += from.options.size();
+        for (const option_source& from : one.from) objective.ideas += count_source_ideas(of_, from);
         for (const working_table& table : tables_)
             if (grew_from(of_, *table.theme, vote.it->plan.id, id)) take_projects(objective, table);
         for (const working_table& project : budgeted_)

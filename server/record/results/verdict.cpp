@@ -1,6 +1,7 @@
 #include <sawt/verdict.hpp>
 
 #include "server/record/counting/exact_json.hpp"
+#include "server/record/results/majority_total.hpp"
 #include "server/record/counting/params.hpp"
 
 #include <nlohmann/json.hpp>
@@ -25,21 +26,27 @@ std::uint32_t seats_of(const item& vote) {
 }
 
 // Votes come in steps: of one ballot, or of a fraction of one where groups weigh fractions. The least number of them
-// that is more than `above`.
-rational least_above(const rational& above, const outcome& total, const group_weighting& weighting) {
+// that is more than `above`, or that reaches it if that is enough.
+rational least_above(const rational& above, bool is_inclusive, const outcome& total, const group_weighting& weighting) {
     boost::multiprecision::cpp_int parts = denominator(total.base);
     for (const auto& score : total.scores)
         if (score) parts = lcm(parts, denominator(*score));
     if (weighting.how == group_weighting::mode::multiplier)
         for (const auto& [group, weight] : weighting.weights) parts = lcm(parts, denominator(weight));
     const rational steps = above * parts;
+    if (is_inclusive && steps > 0 && denominator(steps) == 1) return above;
     return rational(numerator(steps) / denominator(steps) + 1, parts);
 }
 
 class judge {
 public:
     judge(const item& vote, const vote_round& round, const round_result& counted)
-        : vote_(vote), round_(round), total_(counted.total), cast_(counted.cast) {}
+        : vote_(vote),
+          round_(round),
+          total_(counted.total),
+          cast_(counted.cast),
+          entitled_(round.box ? round.box->entitled() : vote.entitled),
+          majority_(majority_in(vote.params)) {}
 
     verdict say() {
         if (!round_.annulled.empty()) return as(verdict::kind::annulled);
@@ -48,7 +55,8 @@ public:
             says_.best = rational(round_.by_voter().size() - round_.excluded.size());
             return as(verdict::kind::withheld);
         }
-        if (cast_.counted() == 0) return as(verdict::kind::empty);
+        if (round_.paper == paper_mode::only && !round_.edits.empty()) return as(verdict::kind::opinion);
+        if (cast_.counted() == 0 && round_.flip_chart.empty()) return as(verdict::kind::empty);
         if (!decides(vote_)) return as(verdict::kind::opinion);
         if (misses_quorum()) return as(verdict::kind::no_quorum);
         if (!vote_.in_favour.empty() && !vote_.is_implied_motion) return decide_motion();
@@ -78,9 +86,8 @@ private:
     bool is_void(std::uint32_t option) const { return round_.annulled_options.contains(id(option)); }
 
     bool misses_quorum() {
-        const auto entitled = round_.box ? round_.box->entitled().eligible : vote_.entitled.eligible;
-        if (!entitled || !vote_.entitled.quorum) return false;
-        const rational eligible = *entitled, least = *vote_.entitled.quorum * eligible;
+        if (!entitled_.eligible || !entitled_.quorum) return false;
+        const rational eligible = *entitled_.eligible, least = *entitled_.quorum * eligible;
         if (cast_.ballots >= least) return false;
         says_.needed = rational((numerator(least) + denominator(least) - 1) / denominator(least));
         says_.best = rational(cast_.ballots);
@@ -88,14 +95,22 @@ private:
         return true;
     }
 
-    // A motion needs more than its declared majority, or else more than half, so a tie rejects it.
+    bool has_majority(const rational& score) const {
+        return majority_.passes(score, majority_total(majority_.base, cast_, entitled_));
+    }
+
+    void state_majority() {
+        const rational total = majority_total(majority_.base, cast_, entitled_);
+        says_.needed = least_above(majority_.limit(total), majority_.is_inclusive, total_, vote_.weighting);
+        says_.of = total;
+    }
+
+    // A motion needs its declared majority, or else more than half, so that a tie rejects it.
     verdict decide_motion() {
         const std::uint32_t in_favour = vote_.option_ids.front() == vote_.in_favour ? 0 : 1;
-        const rational above = total_.above.value_or(total_.base / 2);
-        says_.needed = least_above(above, total_, vote_.weighting);
+        state_majority();
         says_.best = total_.scores[in_favour].value_or(0);
-        says_.of = total_.base;
-        if (*says_.best <= above) return as(verdict::kind::rejected);
+        if (!has_majority(*says_.best)) return as(verdict::kind::rejected);
         if (is_void(in_favour)) return as(verdict::kind::annulled);
         says_.options = {vote_.in_favour};
         return as(verdict::kind::adopted);
@@ -107,13 +122,12 @@ private:
         const auto& score = total_.scores.empty() ? std::optional<rational>() : total_.scores[option];
         if (traits != nullptr && traits->result == result_form::sums && !(score && *score > 0)) return false;
         if (traits != nullptr && traits->result == result_form::committee && !score) return false;
-        return !total_.above || (score && *score > *total_.above);
+        return !majority_.share || (score && has_majority(*score));
     }
 
     void take_winners() {
-        if (total_.above) {
-            says_.needed = least_above(*total_.above, total_, vote_.weighting);
-            says_.of = total_.base;
+        if (majority_.share) {
+            state_majority();
             says_.best = rational(0);
             for (const auto& score : total_.scores)
                 if (score) says_.best = std::max(*says_.best, *score);
@@ -226,6 +240,8 @@ private:
     const vote_round& round_;
     const outcome& total_;
     const turnout& cast_;
+    const electorate& entitled_;
+    majority_rule majority_;
     verdict says_;
     positions adopted_, open_;
     std::uint32_t places_ = 0;
@@ -266,11 +282,7 @@ bool decides(const item& vote) {
     return traits != nullptr && traits->decides;
 }
 
-std::optional<rational> required_majority(const item& vote) {
-    const auto params = nlohmann::json::parse(vote.params);
-    const auto majority = params.find("majority");
-    return majority == params.end() ? std::nullopt : read_rational(*majority);
-}
+std::optional<rational> required_majority(const item& vote) { return majority_in(vote.params).share; }
 
 verdict verdict_on(const item& vote, const vote_round& round, const round_result& counted) {
     verdict says = judge(vote, round, counted).say();

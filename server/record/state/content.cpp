@@ -1,6 +1,7 @@
 #include <sawt/content.hpp>
 
 #include "server/record/state/answer_limits.hpp"
+#include "server/record/state/hidden_text.hpp"
 
 #include <sawt/verdict.hpp>
 #include <sawt/reasons.hpp>
@@ -42,6 +43,43 @@ outcome merge_scores(const item& vote, const vote_round& round, outcome result) 
     return vote.rule->without(std::move(result), [&](const std::string& term) { return absorbed.contains(term); });
 }
 
+// A topic's first term stands for all of it, and so takes its title.
+void apply_topic_titles(const item& vote, const vote_round& round, outcome& merged) {
+    json titles = json::object();
+    for (const shown_topic& topic : shown_topics(vote, round, merged))
+        if (!topic.title.empty()) titles[topic.terms.front()] = topic.title;
+    if (titles.empty()) return;
+    json more = json::parse(merged.more);
+    more["spellings"].update(titles);
+    merged.more = more.dump();
+}
+
+// They belong to no stakeholder group, and change neither the turnout nor the base.
+void add_flip_chart(const item& vote, const vote_round& round, outcome& result) {
+    if (round.flip_chart.empty()) return;
+    json more = json::parse(result.more);
+    if (more.contains("flip_chart")) return;
+    std::map<std::string, rational> scores;
+    for (std::size_t i = 0; i < result.terms.size(); ++i)
+        scores.emplace_hint(scores.end(), std::move(result.terms[i]), result.scores[i].value_or(0));
+    for (const auto& [term, idea] : round.flip_chart) {
+        if (!scores.contains(term)) {
+            more["spellings"][term] = idea.text;
+            if (!idea.category.empty()) more["categories"][term] = json::array({idea.category});
+        }
+        scores[term] += rational(idea.count);
+        more["flip_chart"][term] = idea.count;
+    }
+    result.terms.clear();
+    result.scores.clear();
+    for (auto& [term, score] : scores) {
+        result.terms.push_back(term);
+        result.scores.emplace_back(std::move(score));
+    }
+    result.more = more.dump();
+    result = vote.rule->without(std::move(result), [](const std::string&) { return false; });  // ranks them again
+}
+
 std::map<std::string, project_answers> projects_in(const outcome& result) {
     return json::parse(result.more).at("sheets").get<std::map<std::string, project_answers>>();
 }
@@ -56,7 +94,7 @@ std::string edited_sheets(const vote_round& round, const outcome& result) {
     return more.dump();
 }
 
-// A merged group is shown where its first idea is.
+// A merged group is shown in its own category, or else where its first idea is.
 void place_in_categories(const vote_round& round, outcome& result) {
     if (result.terms.empty() || (round.moved_ideas.empty() && round.stacks.all().empty())) return;
     json more = json::parse(result.more);
@@ -66,15 +104,22 @@ void place_in_categories(const vote_round& round, outcome& result) {
         if (categories->contains(term)) (*categories)[term] = json::array({category});
     for (const auto& group : merged_terms(round, result))
         for (std::size_t i = 1; i < group.size(); ++i) (*categories)[group[i]] = categories->at(group.front());
+    for (std::size_t i = 0; i < round.stacks.all().size(); ++i)
+        for (const std::string& term : round.stacks.all()[i])
+            if (const std::string& own = round.stacks.labels()[i].category; !own.empty() && categories->contains(term))
+                (*categories)[term] = json::array({own});
     result.more = more.dump();
 }
 
 }  // namespace
 
 round_result shown_content(const item& vote, const vote_round& round, round_result counted) {
+    add_flip_chart(vote, round, counted.total);
+    if (!round.flip_chart.empty()) counted.swayed_by.reset();  // it was worked out for the ballots alone
     counted = without_covered(vote, std::move(counted));
     // A count may be reused after cards were issued or revoked.
     if (round.box) counted.eligible = round.box->entitled().eligible;
+    if (round.box) counted.entitled = round.box->entitled();
     mark_changed_total(round, counted.total);
     counted.annulled.clear();
     for (const std::string& id : vote.option_ids)
@@ -100,9 +145,25 @@ round_result shown_content(const item& vote, const vote_round& round, round_resu
 round_result with_ideas_merged(const item& vote, const vote_round& round, round_result shown) {
     if (round.stacks.all().empty() || decides(vote)) return shown;
     shown.total = merge_scores(vote, round, std::move(shown.total));
+    if (round.stacks.is_sorted()) apply_topic_titles(vote, round, shown.total);
     for (group_outcome& group : shown.groups) group.result = merge_scores(vote, round, std::move(group.result));
     shown.swayed_by.reset();  // it was worked out for the separate ideas
     return shown;
+}
+
+std::vector<shown_topic> shown_topics(const item& vote, const vote_round& round, const outcome& shown) {
+    std::vector<shown_topic> topics;
+    for (std::size_t i = 0; i < round.stacks.all().size(); ++i) {
+        shown_topic topic{round.stacks.labels()[i].id, shown_topic_title(vote, round.stacks, i), {}, rational(0)};
+        for (const std::string& term : round.stacks.all()[i]) {
+            const auto found = std::lower_bound(shown.terms.begin(), shown.terms.end(), term);
+            if (found == shown.terms.end() || *found != term) continue;
+            topic.terms.push_back(term);
+            topic.ideas += shown.scores[static_cast<std::size_t>(found - shown.terms.begin())].value_or(0);
+        }
+        if (!topic.terms.empty()) topics.push_back(std::move(topic));
+    }
+    return topics;
 }
 
 std::map<std::string, project_answers> written_projects(const vote_round& round) {

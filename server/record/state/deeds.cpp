@@ -11,7 +11,7 @@ namespace command_table {
 using namespace command_flag;
 using target = command_target;
 
-constexpr std::array<command_properties, 47> rows = {{
+constexpr std::array<command_properties, 53> rows = {{
     {"open", " item round ", deed::open, target::vote, 1, "did_open", pins_round},
     {"close", " item round ", deed::close, target::vote, 1, "did_close", pins_round},
     {"reveal", " item ", deed::reveal, target::vote, 1, "did_reveal", keeps_results},
@@ -35,8 +35,8 @@ constexpr std::array<command_properties, 47> rows = {{
     {"lock", " since ", deed::lock, target::none, 1, "did_lock", keeps_results},
     {"unlock", "", deed::unlock, target::none, 1, "did_unlock", keeps_results},
     {"exclude", " item round since ", deed::exclude, target::vote, 1, "did_exclude", resends_tally},
-    {"cover", " item word text ", deed::cover, target::vote, 1, "did_cover"},
-    {"uncover", " item word ", deed::uncover, target::vote, 1, "did_uncover"},
+    {"cover", " item word text ", deed::cover, target::vote, 1, "did_cover", for_assistant},
+    {"uncover", " item word ", deed::uncover, target::vote, 1, "did_uncover", for_assistant},
     {"merge", " item round options ", deed::merge, target::vote, 1, "did_merge"},
     {"part", " item round options ", deed::part, target::vote, 1, "did_part"},
     {"hands", " item option count ", deed::hands, target::vote, 1, "did_hands"},
@@ -47,7 +47,7 @@ constexpr std::array<command_properties, 47> rows = {{
         pins_round | resends_tally | keeps_results},
     {"categorise", " item round options category ", deed::categorise, target::vote, 4, "did_categorise"},
     {"questions", " mode ", deed::questions, target::none, 4, "did_questions", keeps_results},
-    {"moderate", " question state ", deed::moderate, target::none, 4, "", keeps_results | unreported},
+    {"moderate", " question state ", deed::moderate, target::none, 4, "", keeps_results | unreported | for_assistant},
     {"ask", "", deed::ask, target::none, 4, "", not_from_console},
     {"upvote", "", deed::upvote, target::none, 4, "", not_from_console},
     {"cards", " count group ", deed::cards, target::none, 4, "did_cards"},
@@ -61,6 +61,16 @@ constexpr std::array<command_properties, 47> rows = {{
     {"plan", " base set ", deed::plan, target::none, 7, "", keeps_results | prepares | unreported},
     {"limit", " item round min max ", deed::limit, target::vote, 8, "did_limit", pins_round | resends_tally},
     {"register", " base set ", deed::plan_register, target::none, 8, "", keeps_results | prepares | unreported},
+    {"sort", " item round options what ", deed::sort, target::vote, 8, "",
+        pins_round | resends_tally | unreported | for_assistant},
+    {"retitle", " item round what ", deed::retitle, target::vote, 8, "",
+        pins_round | resends_tally | unreported | for_assistant},
+    {"flipchart", " item round options what ", deed::flipchart, target::vote, 8, "",
+        pins_round | resends_tally | unreported | for_assistant},
+    {"pile", " item round pile state count papers ", deed::pile, target::vote, 8, "",
+        pins_round | unreported | for_assistant},
+    {"paper", " item round mode ", deed::paper, target::vote, 8, "", pins_round | keeps_results | unreported},
+    {"card_mode", " card mode ", deed::card_mode, target::none, 8, "", keeps_results | unreported},
 }};
 
 constexpr bool is_in_enum_order() {

@@ -114,6 +114,18 @@ local_text hidden_option_text(std::size_t index) {
 
 bool is_hidden_option_text(const local_text& text) { return text.in("").starts_with(quoting::option_mark); }
 
+std::string shown_topic_title(const item& vote, const text_stacks& stacks, std::size_t position) {
+    const std::string& title = stacks.labels()[position].title;
+    if (title.empty() || vote.covered.empty()) return title;
+    const std::string term = term_in(vote, title);
+    for (const auto& [hidden, why] : vote.covered) {
+        if (quoting::is_distinctive(hidden) && term.find(hidden) != std::string::npos) return {};
+        const bool is_quoted = quoting::has_whole_words(term, hidden) || quoting::has_long_number_of(term, hidden);
+        if (is_quoted && stacks.find_text(hidden) == position) return {};
+    }
+    return title;
+}
+
 bool affects_hidden_text(const act& command) {
     switch (command.what) {
         case deed::cover:

@@ -61,4 +61,7 @@ private:
     bool has_hidden_answers_ = false;
 };
 
+// The title that the organisers gave the topic at this position; "" if there is none, or if it quotes a hidden idea.
+std::string shown_topic_title(const item& vote, const text_stacks& stacks, std::size_t position);
+
 }  // namespace sawt

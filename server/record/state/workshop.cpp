@@ -61,7 +61,8 @@ std::unique_ptr<item_state> fresh_state(item plan) {
 }
 
 bool item_state::has_ballots() const {
-    return std::any_of(rounds.begin(), rounds.end(), [](const vote_round& round) { return round.has_ballots(); });
+    return std::any_of(rounds.begin(), rounds.end(),
+        [](const vote_round& round) { return round.has_ballots() || !round.flip_chart.empty(); });
 }
 
 std::uint64_t vote_round::hands_raised() const {
@@ -73,13 +74,13 @@ channels vote_round::by_channel() const {
     const auto tablet = static_cast<std::uint64_t>(std::count_if(
         on_tablet.begin(), on_tablet.end(), [&](const std::string& voter) { return !excluded.contains(voter); }));
     const std::uint64_t raised = hands_raised();
-    return {ballots_told() - raised - tablet, raised, tablet};
+    return {ballots_told() - raised - tablet - papers, raised, tablet, papers};
 }
 
 const vote_round* item_state::standing() const {
     const auto may_stand = [](const vote_round& one) {
         return one.status == item_status::closed && !one.is_opening() && one.annulled.empty() &&
-            one.box->cast().counted() > 0;
+            (one.box->cast().counted() > 0 || !one.flip_chart.empty());
     };
     if (const vote_round* said = round(named); said != nullptr && may_stand(*said)) return said;
     const auto last = std::find_if(rounds.rbegin(), rounds.rend(), may_stand);
@@ -150,15 +151,20 @@ std::vector<std::pair<std::string, std::string>> item_state::wordings_edited_sin
     return edits;
 }
 
-attendance workshop::could_vote(const item_state& of, const vote_round& round) const {
-    if (is_by_tables(of.plan)) return {of.plan.options.size(), {}};
+attendance workshop::present_in(const item_state& of, const vote_round& round) const {
     attendance here = round.could_vote ? *round.could_vote : joined(round);
     // Who raised a hand has no phone that joined.
     here.all += round.hands_raised();
     const bool has_groups = !here.by_group.empty() || !groups_in(of.plan).empty();  // also if no phone was present
     if (has_groups && !round.hands.empty()) here.by_group[""] += round.hands_raised();
+    return here;
+}
+
+attendance workshop::could_vote(const item_state& of, const vote_round& round) const {
+    if (is_by_tables(of.plan)) return {of.plan.options.size(), {}};
+    attendance here = present_in(of, round);
     if (const auto eligible = round.box->entitled().eligible)
-        here.all = of.plan.entitled.eligible ? *eligible : std::max(*eligible, round.ballots_told());
+        here.all = round.box->entitled().fixed_number() ? *eligible : std::max(*eligible, round.ballots_told());
     return here;
 }
 
@@ -247,6 +253,7 @@ void workshop::take(const workshop_made& made, utc_seconds at) {
     plan_ = std::get<agenda>(std::move(read));
     order_.limit = plan_.rules.group_limit;
     for (const item& one : plan_.items) items_.push_back(fresh_state(one));
+    for (const auto& it : items_) apply_meeting_rules(*it);
 }
 
 std::optional<refusal> workshop::objection_to_group(std::string_view group) const {
@@ -338,6 +345,7 @@ std::optional<refusal> workshop::objection_to_ballot(const ballot_cast& cast) co
     if (auto unfit = objection_to_round(cast.item, cast.round)) return unfit;
     const item_state* it = find(cast.item);
     const vote_round& round = it->now();
+    if (round.paper == paper_mode::only && cast.channel != "tablet") return refusal{reason::on_paper, "", {}};
     const auto invalid = [&]() -> std::optional<refusal> {
         const auto why = round.box->objection_to(*round.readings.of(round.box->rule(), cast.ballot), cast.group);
         return why.empty() ? std::nullopt : std::optional(refusal{reason::invalid_ballot, std::string(why), {}});

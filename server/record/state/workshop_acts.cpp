@@ -3,6 +3,8 @@
 #include "server/record/plan/released_commands.hpp"
 #include "server/record/state/act_reading.hpp"
 #include "server/record/state/answer_limits.hpp"
+#include "server/record/state/pile_commands.hpp"
+#include "server/record/state/idea_sorting.hpp"
 #include "server/record/state/project_editing.hpp"
 #include "server/record/state/stage_look.hpp"
 
@@ -61,9 +63,10 @@ void move_ideas(const act& command, item_state& it) {
     for (const std::string& text : command.texts) {
         const std::string term = term_in(it.plan, text);
         round.moved_ideas[term] = *command.category;
-        for (const auto& merged : round.stacks.all())
-            if (std::find(merged.begin(), merged.end(), term) != merged.end())
-                for (const std::string& other : merged) round.moved_ideas[other] = *command.category;
+        const auto topic = round.stacks.find_text(term);
+        if (!topic) continue;
+        for (const std::string& other : round.stacks.all()[*topic]) round.moved_ideas[other] = *command.category;
+        if (!round.stacks.labels()[*topic].category.empty()) round.stacks.set_category(*topic, *command.category);
     }
 }
 
@@ -105,6 +108,7 @@ void workshop::take_open(item_state& it, const act& done, const moment& at) {
     round.check.clear();
     if (round.was_reopened && round.could_vote) round.could_vote_earlier = round.could_vote;
     round.could_vote.reset();
+    round.box->set_non_voters(0);
     round.tie_break.clear();
     if (!round.limits.empty()) apply_limits({}, it.plan, round);
     update_eligible(it);
@@ -115,6 +119,13 @@ void workshop::take_open(item_state& it, const act& done, const moment& at) {
 void workshop::take_close(item_state& it, const act& done, utc_seconds at) {
     vote_round& round = it.now();
     if (round.status == item_status::closed) return;
+    for (paper_pile& pile : round.piles)
+        if (pile.is_unfinished()) pile = {pile.id, pile_state::withdrawn, pile.count};
+    // People who vote on paper have not joined, so their ballots give the sizes of the groups.
+    if (auto groups = groups_in(it.plan); round.papers > 0 && order_.is_open() && !groups.empty()) {
+        groups.emplace_back();
+        order_.settle(groups, round.voted);
+    }
     // The hall came while the first vote was open. Nobody knows yet who of them is a person, so two count for one.
     // A survey's participants all come while it is open.
     if (order_.is_open() && !groups_in(it.plan).empty()) settle_groups(plan_.rules.self_paced ? 1 : 2);
@@ -135,6 +146,7 @@ void workshop::take_close(item_state& it, const act& done, utc_seconds at) {
     here.cut_off = done.voters ? done.voters->cut_off : 0;
     round.could_vote = std::move(here);
     update_eligible(it);
+    count_non_voters(it);
     if (round.is_sealed) prepare_opening(it.plan, round);
     if (round.was_reopened)
         round.has_other_winners = round.earlier_winners != std::set{winners_by_count(it.plan, round)};
@@ -144,9 +156,9 @@ void workshop::take_amend(item_state& it, const act& done, const moment& at) {
     local_text* text = &it.plan.title;
     for (option& one : it.plan.options)
         if (done.option == one.id) text = &one.text;
-    if (it.has_ballots() && *text != done.text) {
-        const auto voted = std::find_if(
-            it.rounds.rbegin(), it.rounds.rend(), [](const vote_round& round) { return round.has_ballots(); });
+    const auto voted =
+        std::find_if(it.rounds.rbegin(), it.rounds.rend(), [](const vote_round& round) { return round.has_ballots(); });
+    if (voted != it.rounds.rend() && *text != done.text) {
         it.amended.push_back({at.number, at.at, done.option.value_or(""), *text, done.text, voted->number,
             voted->ballots_kept(), done.changes_meaning});
     }
@@ -254,6 +266,7 @@ void workshop::take_item(const act& done, entry_number at, applied& into) {
         it.was_added_in_meeting = was_added_in_meeting;
         it.carried = std::move(carried);
         it.settled = settled_.contains(it.plan.id);
+        apply_meeting_rules(it);
         if (stage_.item != done.item) return;
         if (it.plan.questions != 0) questions_.enable(at);
         stage_.round = it.rounds.empty() ? 0 : 1;
@@ -268,6 +281,7 @@ void workshop::take_item(const act& done, entry_number at, applied& into) {
     fresh->carried = std::move(carried);
     fresh->was_added_in_meeting = has_opened_;
     fresh->settled = settled_.contains(fresh->plan.id);
+    apply_meeting_rules(*fresh);
     items_.insert(place, std::move(fresh));
 }
 
@@ -330,6 +344,7 @@ void workshop::take_deed(const act& done, const moment& at, applied& into) {
         case deed::upvote: apply_question_command(done, at.number, into); break;
         case deed::cards:
         case deed::reissue:
+        case deed::card_mode:
         case deed::revoke: apply_card_command(done, at.number, into); break;
         case deed::categorise: move_ideas(done, *it); break;
         case deed::freeze: {
@@ -355,16 +370,21 @@ void workshop::take_deed(const act& done, const moment& at, applied& into) {
             take_cover(*it, done);
             touch_what_grew(done.item, into);
             break;
+        case deed::sort:
+        case deed::retitle:
+        case deed::flipchart: apply_board_command(done, *it); break;
         case deed::merge:
         case deed::part: take_stacking(*it, done); break;
         case deed::project:
             planning::apply_released_project(*this, register_, *it, done, {at.number, at.at});
             if (done.set.find(R"("hidden")") != std::string::npos) touch_what_grew(done.item, into);
             break;
+        case deed::pile: apply_pile(done, at.number, *it); break;
+        case deed::paper: apply_paper_mode(done, *it); break;
         case deed::hands: take_hands(*it, done, into); break;
         case deed::countdown:
             it->ends = *done.seconds > 0 ? done.ends : std::nullopt;
-            it->close_at_zero = done.then == "close";
+            it->close_at_zero = done.then == "close" && !waits_for_papers(it->now());
             break;
         case deed::round: {
             vote_round next;
@@ -372,6 +392,7 @@ void workshop::take_deed(const act& done, const moment& at, applied& into) {
             next.box = std::make_unique<ballot_box>(it->plan.rule, it->plan.weighting, it->plan.entitled);
             next.shifts = it->plan.rule->open_shift();
             it->rounds.push_back(std::move(next));
+            apply_meeting_rules(*it);
             if (stage_.item == done.item) put_on_stage(stage_.view, *it, it->now().number);
             break;
         }

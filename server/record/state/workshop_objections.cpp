@@ -6,7 +6,9 @@
 #include "server/record/state/chart_types.hpp"
 #include "server/record/state/command_refusal.hpp"
 #include "server/record/state/command_table.hpp"
+#include "server/record/state/idea_sorting.hpp"
 #include "server/record/state/item_update.hpp"
+#include "server/record/state/pile_commands.hpp"
 #include "server/record/state/project_editing.hpp"
 #include "server/record/state/project_progress.hpp"
 #include "server/record/state/stage_look.hpp"
@@ -32,14 +34,9 @@ namespace {
 constexpr const char* settled_already =
     "anonymity cannot be changed after a vote was opened; create a new vote with another id";
 
-bool is_written(const item& plan) {
-    const method_traits* traits = traits_of(plan.method);
-    return traits != nullptr && traits->ballot == ballot_form::texts;
-}
-
 // How a text or an option of a vote is named in its result.
 std::string name_in(const item& plan, const std::string& option) {
-    return is_written(plan) ? term_in(plan, option) : option;
+    return collects_texts(plan) ? term_in(plan, option) : option;
 }
 
 using term_set = std::set<std::string, std::less<>>;
@@ -48,6 +45,7 @@ using term_set = std::set<std::string, std::less<>>;
 std::shared_ptr<const term_set> written_terms(const vote_round& round) {
     if (round.closed_terms) return round.closed_terms;
     auto terms = round.box->count().terms;
+    for (const auto& [term, idea] : round.flip_chart) terms.push_back(term);
     auto all =
         std::make_shared<const term_set>(std::make_move_iterator(terms.begin()), std::make_move_iterator(terms.end()));
     if (round.status == item_status::closed && !round.is_opening()) round.closed_terms = all;
@@ -62,7 +60,7 @@ std::set<std::string, std::less<>> told_in(const item& plan, const vote_round& r
         for (const auto& [project, unused] : round.edits) projects.insert(project);
         return projects;
     }
-    if (!is_written(plan)) return {plan.option_ids.begin(), plan.option_ids.end()};
+    if (!collects_texts(plan)) return {plan.option_ids.begin(), plan.option_ids.end()};
     term_set told = *written_terms(round);
     for (const auto& [word, why] : plan.covered) told.erase(word);
     return told;
@@ -130,7 +128,7 @@ std::optional<refusal> objection_to_standing(const item_state& it, const vote_ro
     if (round->status != item_status::closed)
         return refuse_command("official-round-open", "only a closed round can be the official round");
     if (!round->annulled.empty()) return refuse_command("official-round-annulled", "the round is annulled");
-    if (round->box->cast().counted() == 0)
+    if (round->box->cast().counted() == 0 && round->flip_chart.empty())
         return refuse_command("official-round-empty", "the round has no counted ballot");
     return it.standing() == round && it.named != 0
         ? std::optional(refuse_command("already-official", "it is already the official round"))
@@ -256,7 +254,7 @@ std::optional<refusal> check_update(const act& command, const item_state& it, co
 std::optional<refusal> objection_to_stacking(const act& done, const item_state& it, const vote_round* round) {
     constexpr std::size_t texts_max = 100;
     if (round == nullptr) return refuse_command("no-such-round", "the item has no such round");
-    if (!is_written(it.plan)) return refuse_command("not-written", "only written responses can be merged");
+    if (!collects_texts(it.plan)) return refuse_command("not-written", "only written responses can be merged");
     if (done.what == deed::categorise) {
         const std::vector<category> all = categories_of(it.plan);
         const bool is_known = asks_for_reasons(it.plan)
@@ -318,7 +316,8 @@ std::optional<refusal> objection_to_cover(const act& done, const item_state& it)
 std::optional<refusal> workshop::objection_to(const act& done) const {
     if (done.is_from_voter() || done.what == deed::questions || done.what == deed::moderate)
         return questions_.check(done);
-    if (done.what == deed::cards || done.what == deed::reissue || done.what == deed::revoke)
+    if (done.what == deed::cards || done.what == deed::reissue || done.what == deed::revoke ||
+        done.what == deed::card_mode)
         return check_card_command(done);
     if (done.what == deed::reset) return check_reset(done);
     const item_state* it = find(done.item);
@@ -361,6 +360,9 @@ std::optional<refusal> workshop::objection_to(const act& done) const {
                 done, *it, done.round ? it->round(*done.round) : &it->now(), plan_.rules.group_limit);
         case deed::cover:
         case deed::uncover: return objection_to_cover(done, *it);
+        case deed::sort:
+        case deed::retitle:
+        case deed::flipchart: return check_board_command(done, *it);
         case deed::categorise:
         case deed::merge:
         case deed::part: return objection_to_stacking(done, *it, done.round ? it->round(*done.round) : &it->now());
@@ -369,7 +371,10 @@ std::optional<refusal> workshop::objection_to(const act& done) const {
             if (has_cards() != done.with_cards) return refusal{reason::bad_act, "hands-with-cards", {}};
             if (auto unfit = objection_to_hands(done, *it)) return unfit;
             return check_hands_against_cards(done, it->now());
+        case deed::pile: return check_pile(*this, done, pile_source::log);
+        case deed::paper: return check_paper_mode(*this, done, *it);
         case deed::close:
+            if (done.by == "countdown" && waits_for_papers(it->now())) return refusal{reason::not_allowed, "", {}};
             return it->now().status == item_status::waiting ? std::optional(refusal{reason::not_open, "", {}})
                                                             : std::nullopt;
         case deed::reveal:
@@ -464,6 +469,7 @@ std::optional<refusal> workshop::objection_to(const act& done) const {
         case deed::cards:
         case deed::reissue:
         case deed::reset:
+        case deed::card_mode:
         case deed::revoke: break;  // checked above
     }
     return malformed_command("unknown command");
@@ -479,7 +485,7 @@ std::optional<refusal> workshop::objection_to_archiving() const {
 
 bool workshop::unsettles(const item& wanted) const {
     const auto was = settled_.find(wanted.id);
-    return was != settled_.end() && was->second != wanted.ballots;
+    return was != settled_.end() && was->second != secrecy_in_force(wanted);
 }
 
 }  // namespace sawt

@@ -149,6 +149,43 @@ class Simulation {
         ...Array.from({ length: 4 }, () => ['merge', { options: [this.oneOf(texts), ...some(texts)] }]),
       );
     this.command(...this.oneOf(commands));
+    if (this.vote.method === 'words' && texts.length > 0 && this.oneOf([true, false])) this.useBoard(texts);
+  }
+
+  /** Valid and invalid steps on the board. @param {string[]} texts */
+  useBoard(texts) {
+    const { categories, reasons } = this.vote.params ?? {};
+    for (const command of ['flipchart', 'sort', 'sort', 'sort', 'retitle'])
+      this.command(command, {
+        ...(this.oneOf([true, true, false]) && { options: [this.oneOf([...texts, 'On paper'])] }),
+        what: {
+          from: this.oneOf(['', '', '', 'a', '1']),
+          topic: this.oneOf(['', 'a', 'a', '1', '2']),
+          title: this.oneOf(['', '', ' A  title', this.oneOf(texts)]),
+          ...((categories || reasons) && { category: this.oneOf(this.categories) }),
+          [this.oneOf(['new', 'new', 'new', 'remove'])]: true,
+        },
+      });
+  }
+
+  /** Many of these are refused: for an invalid paper, a step backwards, or the assistant. */
+  handlePiles() {
+    const paper = () =>
+      this.vote.secrecy === 'secret'
+        ? { sealed: 'AAAA' }
+        : { group: this.groupOf(this.below(VOTERS)), ballot: this.oneIn(4) ? { spoiled: true } : this.someBallot() };
+    for (let left = 8; left > 0; left--) {
+      const state = this.oneOf(['typing', 'ready', 'added', 'added', 'withdrawn']),
+        has_papers = state === 'ready' || (state === 'added' && !this.oneIn(3));
+      this.command('pile', {
+        round: this.round,
+        pile: `p${this.below(3)}`,
+        state,
+        count: 2,
+        ...(has_papers && { channel: 'paper', papers: [paper(), paper()] }),
+        ...(this.oneIn(5) && { by: 'assistant' }),
+      });
+    }
   }
 
   /** @param {boolean} closes */
@@ -156,13 +193,16 @@ class Simulation {
     const is_secret = this.vote.secrecy === 'secret',
       voters = [];
     this.command('open', { sealed: is_secret || undefined });
+    const has_paper = ['plurality', 'approval', 'dots', 'seq_pav'].includes(this.vote.method) && this.oneIn(3);
+    if (has_paper) this.command('paper', { round: this.round, mode: this.oneIn(4) ? 'only' : 'mixed' });
     for (let left = this.below(this.oneIn(3) ? 5 : 30); left > 0; left--)
       if (this.oneIn(12)) this.correct(voters);
       else if (this.oneIn(11)) this.join(this.below(VOTERS));
       else voters.push(this.cast());
+    if (has_paper) this.handlePiles();
     if (!closes) return;
     this.command('close', { voters: this.oneIn(2) ? { all: 12, groups: { north: 6, south: 4, none: 1 } } : undefined });
-    for (let n = 1; is_secret && n <= new Set(voters).size; n++)
+    for (let n = 1; is_secret && n <= new Set(voters).size + (has_paper ? 6 : 0); n++)
       this.add('opened', { item: 'vote', round: this.round, n, code: `7K2M-${1000 + n}`, ballot: this.someBallot() });
     for (let left = this.below(8); left > 0; left--) this.correct(voters);
   }

@@ -27,6 +27,9 @@ export function variance(distribution: Map<number, Fraction>): Fraction | null;
 /** The normalised form under which a written response is counted. */
 export function termOf(text: string, languages?: readonly string[], merge_ta_marbuta?: boolean): string;
 
+/** A text as it is displayed. */
+export function spellingOf(text: string): string;
+
 /** Whether it names a side and an option, as "for:laboratory" does. */
 export function isReasonCategory(text: unknown): boolean;
 
@@ -47,6 +50,7 @@ export interface Turnout {
   invalid: string;
   counted: string;
   weight: string;
+  spoiled?: string;
   superseded?: string;
   turnout?: string;
   quorum_met?: boolean;

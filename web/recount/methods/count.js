@@ -15,7 +15,8 @@ import { words } from './words.js';
 
 export { Fraction, read, sum, whole, zero } from './fraction.js';
 export { median, variance } from './ratings.js';
-export { isReasonCategory, termOf } from './words.js';
+export { isReasonCategory, spellingOf } from './words.js';
+export { termOf } from '../../shared/term_of.js';
 
 const sums = { allocation, approval, borda, dots, plurality, qa_upvotes, quadratic };
 const ofRatings = { agreement, delphi, majority_judgment, priority_matrix, score };

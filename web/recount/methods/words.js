@@ -1,57 +1,12 @@
 // The method words of counting-rules.txt.
-import { spellingRules } from '../../shared/spelling_rules.js';
-import { sum, zero } from './fraction.js';
+import { termOf } from '../../shared/term_of.js';
+import { sum, whole, zero } from './fraction.js';
 import { byCodePoints, byteLength } from './lists.js';
 import { byScore } from './places.js';
 
-const arabicMarks = /[\u064B-\u065F\u0670\u0640]/gu;
-const invisible = /[\u200B-\u200F\u202A-\u202E\u2066-\u2069\uFEFF\u00AD]/gu;
 const invisibleButJoiners = /[\u200B\u200E\u200F\u202A-\u202E\u2066-\u2069\uFEFF\u00AD]/gu;
-const alike = new Map(
-  Object.entries({
-    '\u0622': '\u0627',
-    '\u0623': '\u0627',
-    '\u0625': '\u0627',
-    '\u0671': '\u0627',
-    '\u0649': '\u064A',
-    '\u06CC': '\u064A',
-    '\u06A9': '\u0643',
-    '\u2018': "'",
-    '\u2019': "'",
-    '\u02BC': "'",
-  }),
-);
-for (let digit = 0; digit <= 9; ++digit)
-  for (const first of [0x0660, 0x06f0]) alike.set(String.fromCharCode(first + digit), String(digit));
 
-const spaces = '\\p{Z}\\u0009-\\u000D\\u0085';
-const runs = new RegExp(`[${spaces}]+`, 'gu');
-const ends = new RegExp(`^[${spaces}\\p{P}]+|[${spaces}\\p{P}]+$`, 'gu');
-
-/** Steps 5 and 6. */
-const tidy = (text) => text.replace(runs, ' ').replace(ends, '');
-
-/**
- * JavaScript has no case folding. What folds alike has the same capitals, and folds to their small letters; but Cherokee
- * folds to capitals, and the dotless i to itself.
- */
-function foldedLetter(letter) {
-  if (letter === '\u0131') return letter;
-  if (/[\u13A0-\u13FF\uAB70-\uABBF]/u.test(letter)) return letter.toUpperCase();
-  return Array.from(letter.toLowerCase().toUpperCase(), (capital) => capital.toLowerCase()).join('');
-}
-const folded = (text) => Array.from(text, foldedLetter).join('');
-
-export function termOf(text, languages, merge_ta_marbuta) {
-  const rules = spellingRules(languages, merge_ta_marbuta);
-  const letters = text.normalize('NFKC').replace(arabicMarks, '').replace(invisible, '');
-  const unified = Array.from(letters, (letter) =>
-    letter === '\u0622' && rules.keeps_madda ? letter : (alike.get(letter) ?? letter),
-  );
-  return rules.last(tidy(folded(rules.beforeFolding(unified.join(''))).normalize('NFC')));
-}
-
-const spellingOf = (text) =>
+export const spellingOf = (text) =>
   text
     .normalize('NFC')
     .replace(/(?![\s\u0085])\p{Cc}/gu, '')
@@ -88,7 +43,7 @@ export function termsOf(ballot, { max_words, categories, reasons, languages, mer
 
 const addTo = (weights, key, weight) => weights.set(key, (weights.get(key) ?? zero).plus(weight));
 
-/** Hidden terms (`params.hidden`) are left out. Each list in `params.merged` counts as its first term. */
+/** Hidden terms (`params.hidden`) are left out, and `params.flip_chart` is added. Each list in `params.merged` counts as its first term. */
 export function words({ counted, params }) {
   const found = new Map();
   for (const { says, weight } of counted)
@@ -98,8 +53,13 @@ export function words({ counted, params }) {
       addTo(found.get(term).spellings, spelling, weight);
       for (const category of categories) addTo(found.get(term).categories, category, weight);
     }
+  const copied = [...(params.flip_chart ?? [])].filter(([term]) => !params.hidden?.has(term));
+  for (const [term, { text, category }] of copied)
+    if (!found.has(term))
+      found.set(term, { spellings: new Map([[text, zero]]), categories: new Map([[category, zero]]) });
   const terms = [...found.keys()].sort(byCodePoints);
   const scores = new Map(terms.map((term) => [term, sum([...found.get(term).spellings.values()])]));
+  for (const [term, { count }] of copied) addTo(scores, term, whole(count));
   for (const [first, ...others] of params.merged ?? [])
     for (const term of others) {
       addTo(scores, first, scores.get(term));
@@ -115,7 +75,8 @@ export function words({ counted, params }) {
   };
   const byTerm = (value) => new Map(terms.map((term) => [term, value(term)]));
   return {
-    ...byScore(scores, params, counted.length > 0),
+    ...byScore(scores, params, counted.length + copied.length > 0),
+    ...(copied.length > 0 && { flip_chart: new Map(copied.map(([term, { count }]) => [term, count])) }),
     spellings: byTerm(spellingFor),
     ...((params.categories || params.reasons) && { categories: byTerm(categoriesFor) }),
   };
