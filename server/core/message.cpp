@@ -17,7 +17,8 @@ namespace {
 
 using nlohmann::json;
 
-constexpr std::array<std::string_view, role_count> role_names = {"voter", "stage", "facilitator", "organiser"};
+constexpr std::array<std::string_view, role_count> role_names = {
+    "voter", "stage", "facilitator", "organiser", "assistant"};
 
 struct wrong {
     std::string problem;
@@ -124,7 +125,7 @@ hello read_hello(const json& from) {
     hello h;
     const std::string name = text_of(from, "role");
     const auto* place = std::find(role_names.begin(), role_names.end(), name);
-    if (place == role_names.end()) throw wrong{"role must be voter, stage, facilitator or organiser"};
+    if (place == role_names.end()) throw wrong{"role must be voter, stage, facilitator, organiser or assistant"};
     h.as = static_cast<role>(place - role_names.begin());
     h.token = maybe_text(from, "token").value_or("");
     h.key = maybe_text(from, "key").value_or("");
@@ -177,6 +178,17 @@ void check_idea_length(const std::string& idea, const char* name) {
         throw wrong{std::string(name) + " must have at most " + std::to_string(normalised_idea_bytes_max) + " bytes"};
 }
 
+std::vector<paper_ballot> read_papers(const json& list) {
+    if (!list.is_array()) throw wrong{"papers must be a list"};
+    std::vector<paper_ballot> papers;
+    for (const json& one : list) {
+        paper_ballot& paper = papers.emplace_back();
+        if (one.contains("group")) paper.group = id_of(one, "group");
+        paper.ballot = canonical_of(one, "ballot");
+    }
+    return papers;
+}
+
 act_request read_act(const json& from) {
     act a;
     a.id = request_id_of(from);
@@ -209,6 +221,8 @@ act_request read_act(const json& from) {
     if (names("question")) a.question = whole_of(from, "question");
     if (names("group")) a.group = id_of(from, "group");
     if (names("card")) a.card = whole_of(from, "card");
+    if (names("pile")) a.pile = id_of(from, "pile");
+    if (names("papers")) a.papers = read_papers(from["papers"]);
     if (names("chart")) a.chart = text_of(from, "chart");
     if (names("role")) a.role = text_of(from, "role");
     if (names("min")) a.limits.lowest = text_of(from, "min");
@@ -240,6 +254,20 @@ std::string id_if_any(const json& from) {
         : std::string{};
 }
 
+working read_working(const json& from) {
+    constexpr std::size_t detail_bytes_max = 200;
+    const auto task = maybe_text(from, "task");
+    if (!task) return {};
+    if (*task != "sorting" && *task != "questions" && *task != "paper")
+        throw wrong{"task must be sorting, questions or paper"};
+    disclosure::work_report work{.page = id_of(from, "page"), .task = *task};
+    if (from.contains("item")) work.item = id_of(from, "item");
+    if (from.contains("round")) work.round = whole_of(from, "round");
+    work.detail = maybe_text(from, "detail").value_or("");
+    if (work.detail.size() > detail_bytes_max) throw wrong{"detail must have at most 200 bytes"};
+    return {std::move(work)};
+}
+
 message read_of_type(const std::string& type, const json& from) {
     if (type == "hello") return read_hello(from);
     if (type == "cast") return read_cast(from);
@@ -248,6 +276,10 @@ message read_of_type(const std::string& type, const json& from) {
     if (type == "upvote") return read_question_request(deed::upvote, from);
     if (type == "address") return address_choice{text_of(from, "host")};
     if (type == "arrivals") return arrivals_request{id_of(from, "item"), whole_of(from, "round")};
+    if (type == "working") return read_working(from);
+    if (type == "board")
+        return from.contains("item") ? board_subscription{id_of(from, "item"), whole_of(from, "round")}
+                                     : board_subscription{};
     if (type == "rest") return rest{};
     if (type == "follow") return follow{maybe_text(from, "item").value_or("").empty() ? "" : id_of(from, "item")};
     if (type == "ping") {

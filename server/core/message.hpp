@@ -1,6 +1,8 @@
 // What a client says (PROTOCOL.md, "From the client"), read once at the edge into forms that cannot be wrong. Pure.
 #pragma once
 
+#include "server/disclosure/presence.hpp"
+
 #include <sawt/entry.hpp>
 #include <sawt/locales.hpp>
 
@@ -12,8 +14,8 @@
 
 namespace sawt::core {
 
-enum class role : std::uint8_t { voter, stage, facilitator, organiser };
-inline constexpr std::size_t role_count = 4;
+enum class role : std::uint8_t { voter, stage, facilitator, organiser, assistant };
+inline constexpr std::size_t role_count = 5;
 
 std::string_view to_text(role who);
 
@@ -98,6 +100,17 @@ struct follow {
     std::string item;
 };
 
+// What a console or an assistant is working on; nothing once the work has ended.
+struct working {
+    std::optional<disclosure::work_report> work;
+};
+
+// The round whose board a console or an assistant is showing; an empty `item` for none.
+struct board_subscription {
+    std::string item{};
+    round_number round = 0;
+};
+
 // A message that cannot be taken: `id` when it had one, so that it can be answered.
 struct bad_message {
     std::string id;
@@ -106,7 +119,7 @@ struct bad_message {
 };
 
 using message = std::variant<hello, cast, act_request, address_choice, arrivals_request, ping, rest, bad_message,
-    question_request, follow>;
+    question_request, follow, working, board_subscription>;
 
 message read_message(std::string_view text);
 

@@ -28,8 +28,9 @@ std::string_view kind_name(item_kind kind) {
 
 // Only where some came otherwise than from phones.
 void tell_channels(const channels& by, json& into) {
-    if (by.hands > 0 || by.tablet > 0)
+    if (by.hands > 0 || by.tablet > 0 || by.paper > 0)
         into["channels"] = {{"phone", by.phone}, {"hands", by.hands}, {"tablet", by.tablet}};
+    if (by.paper > 0) into["channels"]["paper"] = by.paper;
 }
 
 json round_view(const visible_round& round) {
@@ -102,6 +103,14 @@ void add_vote_settings(const disclosure::vote_settings& vote, json& view) {
         view["based_on"] = {{"item", basis->item}, {"round", basis->round}, {"options", basis->options}};
     view["params"] = json::parse(vote.params);
     view["secrecy"] = to_text(vote.ballots);
+    for (const rational& quorum : vote.quorums) view["quorums"].push_back(sawt::to_text(quorum));
+    if (vote.own_params != nullptr) {
+        const json own = json::parse(*vote.own_params);
+        view["own_rules"] = json::object();
+        for (const char* name : {"eligible", "quorum"})
+            if (own.contains(name)) view["own_rules"][name] = own[name];
+        if (vote.has_own_secrecy) view["own_rules"]["secrecy"] = to_text(vote.ballots);
+    }
     if (vote.settled) view["settled"] = true;
     view["shuffle"] = vote.shuffle;
     view["results"] = vote.live_results ? "live" : "hidden";
@@ -186,6 +195,7 @@ disclosure::audience audience_of(role who, bool on_tablet) {
         case role::stage: return audience::projector;
         case role::facilitator: return audience::facilitator;
         case role::organiser: return audience::organiser;
+        case role::assistant: return audience::assistant;
     }
     return audience::everyone;
 }
@@ -230,6 +240,10 @@ json item_view(const visible_item& it) {
         rounds.push_back(round_view(round));
         if (const auto* hands = round.hands(); hands != nullptr && !hands->empty()) rounds.back()["hands"] = *hands;
         if (const auto merged = round.merged_ideas(); !merged.empty()) rounds.back()["stacks"] = merged;
+        if (round.paper() != paper_mode::none) rounds.back()["paper"] = to_text(round.paper());
+        for (const paper_pile& pile : round.piles())
+            rounds.back()["piles"].push_back({{"id", pile.id}, {"state", to_text(pile.state)}, {"count", pile.count}});
+        if (const auto copied = round.flip_chart_ideas(); copied > 0) rounds.back()["flip_chart"] = copied;
         if (round.was_reopened()) rounds.back()["reopened"] = true;
         for (const auto& [before, after] : round.edited_wordings())
             rounds.back()["edited"].push_back({{"before", before}, {"after", after}});
@@ -295,6 +309,7 @@ json head_view(const visible_workshop& of) {
     if (head.rules.self_paced) view["self_paced"] = true;
     if (head.rules.cards) view["admission"] = "cards";
     if (head.head_count > 0) view["head_count"] = head.head_count;
+    if (head.meeting != nullptr) view["meeting"] = to_json(*head.meeting);
     if (head.is_archived) view["archived"] = true;
     if (head.paper != nullptr && !head.paper->empty()) view["letterhead"] = to_json(*head.paper);
     if (head.outdated != nullptr && !head.outdated->empty()) view["outdated"] = outdated_json(*head.outdated);

@@ -39,7 +39,7 @@ inline nlohmann::json leading_terms_json(const outcome& whole, const turnout& ca
 
     nlohmann::json result = to_json(leading, cast, entitled, paper);
     nlohmann::json more = nlohmann::json::parse(whole.more);
-    for (const char* by_term : {"spellings", "categories"}) {
+    for (const char* by_term : {"spellings", "categories", "flip_chart"}) {
         const auto all = more.find(by_term);
         if (all == more.end()) continue;
         nlohmann::json kept = nlohmann::json::object();

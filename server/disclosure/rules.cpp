@@ -1,10 +1,12 @@
 #include "server/disclosure/rules.hpp"
 
+#include "server/disclosure/idea_board.hpp"
 #include "server/disclosure/sensitive_sums.hpp"
 #include "server/record/plan/details.hpp"
 #include "server/record/results/round_filter.hpp"
 #include "server/record/state/answer_limits.hpp"
 #include "server/record/state/command_refusal.hpp"
+#include "server/record/state/idea_sorting.hpp"
 
 #include <sawt/plan.hpp>
 
@@ -89,6 +91,7 @@ entry_number last_exported_entry(const workshop& state) { return state.last_publ
 // An exclusion logs the pseudonyms of everyone who joined after a cut-off, and `join` entries have names and card
 // numbers. Two cut-offs therefore identify whoever joined between them. Pseudonyms last for all rounds of a vote.
 std::optional<refusal> check_command(const workshop& state, const act& command) {
+    if (is_board_command(command.what)) return check_board_access(state, command);
     if (command.what == deed::limit) return check_quartiles_seen(state, command);
     if (command.what != deed::exclude || !command.since) return std::nullopt;
     const item_state* it = state.find(command.item);

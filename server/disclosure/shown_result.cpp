@@ -1,6 +1,7 @@
 #include "server/disclosure/shown_result.hpp"
 
 #include "server/disclosure/leading_terms.hpp"
+#include "server/disclosure/result_topics.hpp"
 #include "server/disclosure/sensitive_sums.hpp"
 
 #include <sawt/content.hpp>
@@ -10,7 +11,9 @@
 
 #include <nlohmann/json.hpp>
 
+#include <algorithm>
 #include <set>
+#include <unordered_set>
 #include <utility>
 #include <vector>
 
@@ -30,6 +33,7 @@ json without_matrices(json result) {
 struct terms_limit {
     std::size_t terms = 300;  // the wall has room for fewer
     std::size_t bytes = 0;
+    bool with_hashes = true;  // of the terms that topics omit
 };
 constexpr terms_limit on_wall{.bytes = 512 * 1024};
 constexpr terms_limit all_reasons{.terms = 1500, .bytes = 2048 * 1024};  // the facilitator must be able to hide any
@@ -37,7 +41,7 @@ constexpr terms_limit on_phones{.bytes = 28 * 1024};                     // 32 K
 
 // While a vote is open a tally goes out many times a second, so no voter's words may make it exceed those 32 KB:
 // the result has the larger part, the sheet says the same again, and the groups share what is left.
-constexpr terms_limit while_open{.bytes = 12 * 1024};
+constexpr terms_limit while_open{.bytes = 12 * 1024, .with_hashes = false};
 constexpr std::size_t groups_bytes_while_open = 10 * 1024;
 
 // The best terms alone, as far as the limit goes, and how many are left out.
@@ -46,7 +50,11 @@ json with_best_terms(json result, const terms_limit& most) {
     const json spellings = result.value("spellings", json::object());
     const json categories = result.value("categories", json::object());
     std::set<std::string> best;
-    std::size_t bytes = 0;
+    const bool has_topics = result.contains("topics");
+    std::size_t bytes = has_topics ? keep_leading_topics(result["topics"], most.bytes / 2) : 0;
+    const std::size_t hashes_bytes = has_topics && most.with_hashes ? omitted_hashes_bytes(result["topics"]) : 0;
+    bytes += hashes_bytes;
+    const std::size_t mentions = 5 + 2 * result.count("topics") + result.count("flip_chart");
     json ranking = json::array();
     for (const json& tier : result["ranking"]) {
         json told = json::array();
@@ -55,7 +63,7 @@ json with_best_terms(json result, const terms_limit& most) {
             const auto spelling = spellings.find(name);
             // It is named in the ranking, the scores and the spellings, and where many are level in the tie and the
             // verdict.
-            bytes += 5 * term.dump().size() + (spelling == spellings.end() ? 0 : spelling->dump().size()) + 8;
+            bytes += mentions * term.dump().size() + (spelling == spellings.end() ? 0 : spelling->dump().size()) + 8;
             if (const auto placed = categories.find(name); placed != categories.end())
                 bytes += term.dump().size() + placed->dump().size() + 2;
             if (best.size() == most.terms || bytes > most.bytes) break;
@@ -76,6 +84,8 @@ json with_best_terms(json result, const terms_limit& most) {
     keep(result["scores"]);
     if (result.contains("spellings")) keep(result["spellings"]);
     if (result.contains("categories")) keep(result["categories"]);
+    if (result.contains("flip_chart")) keep(result["flip_chart"]);
+    if (has_topics) keep_topic_terms(result["topics"], best, hashes_bytes > 0);
     const auto keep_in = [&](json& list) {
         std::erase_if(list.get_ref<json::array_t&>(),
             [&](const json& term) { return !best.contains(term.get_ref<const std::string&>()); });
@@ -90,6 +100,45 @@ json with_best_terms(json result, const terms_limit& most) {
         if (result.contains("decision") && result["decision"].contains(list)) keep_in(result["decision"][list]);
     result["ranking"] = std::move(ranking);
     return result;
+}
+
+// The terms that a live tally of a sorted round can name: those that lead with or without the sorted ones, the first
+// of each topic, and those that a flip chart may lift.
+std::set<std::string> nameable_terms(const item& vote, const vote_round& round, const outcome& total) {
+    std::set<std::string> named;
+    std::unordered_set<std::string_view> sorted;
+    for (const auto& terms : round.stacks.all()) {
+        sorted.insert(terms.begin(), terms.end());
+        const auto first = std::find_if(terms.begin(), terms.end(), [&](const std::string& term) {
+            return !vote.covered.contains(term) && std::binary_search(total.terms.begin(), total.terms.end(), term);
+        });
+        if (first != terms.end()) named.insert(*first);
+    }
+    for (const auto& [term, idea] : round.flip_chart) named.insert(term);
+    std::size_t bytes = 0, unsorted_bytes = 0;
+    for (const auto& tier : total.ranking)
+        for (const std::uint32_t index : tier) {
+            if (unsorted_bytes > while_open.bytes) return named;
+            const std::string& term = total.terms[index];
+            if (vote.covered.contains(term)) continue;
+            const bool is_unsorted = !sorted.contains(term);
+            if (is_unsorted || bytes <= while_open.bytes) named.insert(term);
+            const std::size_t least = 5 * term.size();  // with_best_terms counts more
+            bytes += least;
+            if (is_unsorted) unsorted_bytes += least;
+        }
+    return named;
+}
+
+// Each step from a count to its topics reads and writes the spellings, which would hold up ballots if it had them all.
+round_result with_details_of(round_result counted, const std::set<std::string>& terms) {
+    json more = json::parse(counted.total.more);
+    for (const char* by_term : {"spellings", "categories"})
+        if (more.contains(by_term))
+            std::erase_if(
+                more[by_term].get_ref<json::object_t&>(), [&](const auto& one) { return !terms.contains(one.first); });
+    counted.total.more = more.dump();
+    return counted;
 }
 
 // Of a long list phones get what they draw. How it came about goes first, then the spread of each option's ratings.
@@ -241,15 +290,20 @@ shown_result for_phones(const shown_result& whole, const projected_details& deta
 
 shown_result show(
     const workshop& of, const item_state& it, const vote_round& round, const round_result& whole, extent to) {
-    round_result counted = shown_content(it.plan, round, whole);
+    const bool is_being_sorted = to == extent::message && round.status == item_status::open && round.stacks.is_sorted();
+    const auto nameable = is_being_sorted ? nameable_terms(it.plan, round, whole.total) : std::set<std::string>();
+    round_result counted = shown_content(it.plan, round, is_being_sorted ? with_details_of(whole, nameable) : whole);
     const auto merged =
         round.stacks.all().empty() ? std::nullopt : std::optional(with_ideas_merged(it.plan, round, counted));
     shown_result shown;
     shown.ballots = round.withheld_under > 0 ? round.ballots_told() : counted.cast.ballots;
     const terms_limit& when_closed = asks_for_reasons(it.plan) ? all_reasons : on_wall;
     // One term more than a message holds, so that with_best_terms always makes the last cut.
+    const std::size_t leading = (is_being_sorted ? std::min(nameable.size(), while_open.terms) : when_closed.terms) + 1;
     json result = leading_terms_json(counted.total, counted.cast, round.box->entitled(), it.plan.option_ids,
-        to == extent::message ? when_closed.terms + 1 : counted.total.terms.size());
+        to == extent::message ? leading : counted.total.terms.size());
+    if (round.stacks.is_sorted())
+        result["topics"] = topics_json(it.plan, round, counted.total, merged ? merged->total : counted.total);
     // The explanation names no term far beyond the last place, so it need not parse every spelling again.
     if (result.contains("untold") && json::parse(it.plan.params).value("seats", std::size_t{1}) < on_wall.terms / 2)
         counted.total.more = json{{"spellings", result["spellings"]}}.dump();
@@ -264,7 +318,10 @@ shown_result show(
     tell_only(result, named);
     const verdict decided = verdict_on(it.plan, round, counted);
     result["decision"] = to_json(decided);
-    json ranked = merged ? to_json(merged->total, merged->cast, round.box->entitled(), {}) : json();
+    json ranked;
+    if (merged)
+        ranked = leading_terms_json(merged->total, merged->cast, round.box->entitled(), {},
+            is_being_sorted ? leading : merged->total.terms.size());
     if (merged && is_written && to == extent::message)
         ranked = with_best_terms(std::move(ranked), is_live ? while_open : when_closed);
     const sheet drawn = sheet_of(it.plan, merged ? ranked : result, decided, round.status);
@@ -276,6 +333,7 @@ shown_result show(
     json lines = to_json(drawn, it.plan, false);
     if (!lines.empty()) shown.lines = lines.dump();
     if (to == extent::message) result.erase("approvals");  // the lines have them
+    const bool has_cut_topics = result.contains("topics") && result.contains("untold");
     shown.result = result.dump();
     if (shown.result.size() + shown.lines.size() > on_phones.bytes)
         make_brief(shown,
@@ -285,7 +343,7 @@ shown_result show(
     if (const json why = to_json(explain(of.plan(), it.plan, merged ? *merged : counted)); !why.empty())
         shown.explained = why.dump();
     if (!counted.groups.empty()) shown.groups = groups_view(of, it, round, counted.groups).dump();
-    if (round.status == item_status::closed && shown.bytes() > told_bytes_max)
+    if (round.status == item_status::closed && (shown.bytes() > told_bytes_max || has_cut_topics))
         shown.tag = to_hex(sha256(shown.result + shown.sheet + shown.groups + shown.explained)).substr(0, 24);
     if (has_sensitive_sums(it.plan, counted))
         shown.for_public =

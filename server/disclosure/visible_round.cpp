@@ -2,6 +2,7 @@
 
 #include "server/disclosure/rules.hpp"
 #include "server/record/plan/released_commands.hpp"
+#include "server/record/state/idea_sorting.hpp"
 
 #include <sawt/content.hpp>
 
@@ -139,6 +140,14 @@ std::optional<visible_result> visible_round::listed_result(const result_finder& 
     return visible_result(std::move(shown), who_, with_groups);
 }
 
+std::vector<paper_pile> visible_round::piles() const {
+    std::vector<paper_pile> all;
+    if (!is_team(who_) || round_->status != item_status::open) return all;
+    all.reserve(round_->piles.size());
+    for (const paper_pile& pile : round_->piles) all.push_back({pile.id, pile.state, pile.count});
+    return all;
+}
+
 const std::map<std::string, std::uint32_t, std::less<>>* visible_round::hands() const {
     return is_staff(who_) ? &round_->hands : nullptr;
 }
@@ -146,12 +155,21 @@ const std::map<std::string, std::uint32_t, std::less<>>* visible_round::hands() 
 std::vector<std::vector<std::string_view>> visible_round::merged_ideas() const {
     std::vector<std::vector<std::string_view>> all;
     if (!(is_screen(who_) || is_staff(who_)) || !shows_results()) return all;
+    const bool is_sorted = round_->stacks.is_sorted();
+    if (is_sorted && round_->status == item_status::open) return all;  // only tallies follow the sorting
     for (const auto& merged : round_->stacks.all()) {
         std::vector<std::string_view> shown;
         for (const std::string& term : merged)
-            if (!item_->plan.covered.contains(term)) shown.emplace_back(term);
+            if (!item_->plan.covered.contains(term) && (!is_sorted || has_idea(*round_, term)))
+                shown.emplace_back(term);
         if (shown.size() > 1) all.push_back(std::move(shown));
     }
+    return all;
+}
+
+std::uint64_t visible_round::flip_chart_ideas() const {
+    std::uint64_t all = 0;
+    for (const auto& [term, idea] : round_->flip_chart) all += idea.count;
     return all;
 }
 

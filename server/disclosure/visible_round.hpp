@@ -81,6 +81,11 @@ public:
     // The result for the `results` route; nothing if it is hidden or not counted yet.
     std::optional<visible_result> listed_result(const result_finder& results) const;
 
+    paper_mode paper() const { return round_->paper; }
+
+    // The piles of an open round, without their papers. Empty unless the reader is staff or an assistant.
+    std::vector<paper_pile> piles() const;
+
     // Raised hands by option; null unless the reader is staff.
     const std::map<std::string, std::uint32_t, std::less<>>* hands() const;
 
@@ -90,6 +95,9 @@ public:
     // For organisers alone: the wordings that were edited after people had voted, and whether voting was reopened.
     std::vector<std::pair<std::string, std::string>> edited_wordings() const;
     bool was_reopened() const { return who_ == audience::organiser && round_->was_reopened; }
+
+    // How many ideas were copied from flip charts, hidden ones included.
+    std::uint64_t flip_chart_ideas() const;
 
     // The groups of merged ideas, without hidden ones.
     std::vector<std::vector<std::string_view>> merged_ideas() const;

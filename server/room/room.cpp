@@ -3,8 +3,10 @@
 #include "server/core/decide.hpp"
 #include "server/core/input_limits.hpp"
 #include "server/core/refusal_text.hpp"
+#include "server/record/state/idea_sorting.hpp"
 
 #include <sawt/log_format.hpp>
+#include <sawt/reasons.hpp>
 
 #include <algorithm>
 #include <utility>
@@ -12,6 +14,16 @@
 namespace sawt::room {
 
 using core::role;
+
+namespace {
+
+bool names_added_pile(const workshop& state, const act& command) {
+    const item_state* it = command.what == deed::pile ? state.find(command.item) : nullptr;
+    const paper_pile* pile = it == nullptr || it->rounds.empty() ? nullptr : it->now().pile(command.pile);
+    return pile != nullptr && pile->state == pile_state::added;
+}
+
+}  // namespace
 
 room::room(core::identity who_is_who, room_port& out, std::uint32_t messages_in_10_s)
     : who_is_who_(std::move(who_is_who)),
@@ -35,6 +47,8 @@ void room::say(member_id from, core::message says, std::int64_t now_ms) {
     if (const auto* wish = std::get_if<core::address_choice>(&says)) return choose_way(from, who, wish->host);
     if (const auto* wish = std::get_if<core::arrivals_request>(&says))
         return out_.reply(from, admission_.arrivals_answer(who, *wish));
+    if (auto* report = std::get_if<core::working>(&says)) return take_work(from, who, std::move(*report));
+    if (const auto* wish = std::get_if<core::board_subscription>(&says)) return boards_.subscribe(from, who, *wish);
     if (const auto* beat = std::get_if<core::ping>(&says)) return out_.reply(from, core::pong_frame(*beat, now_ms));
     if (std::holds_alternative<core::rest>(says)) return;    // the affair of its socket: who rests is still here
     if (std::holds_alternative<core::follow>(says)) return;  // handled by its session
@@ -156,7 +170,8 @@ void room::run_command(member_id from, act command, core::language in, std::int6
 }
 
 void room::take_act(member_id id, member& who, const core::act_request& asked, std::int64_t now_ms) {
-    const bool must_wait = who.as == role::facilitator && pending_.has_acts() && !log_.is_paused();
+    const bool is_allowed = core::is_allowed(state_, who.as, asked.what);
+    const bool must_wait = is_allowed && who.as != role::stage && pending_.has_acts() && !log_.is_paused();
     if (must_wait && pending_.deferred().size() < deferred_max) {
         // "Open" and "countdown" sent in one breath: the second is decided on the state that the first one makes.
         pending_.deferred().push_back({id, asked});
@@ -164,8 +179,7 @@ void room::take_act(member_id id, member& who, const core::act_request& asked, s
     }
     ++who.waiting;
     // Whoever may not act makes nobody work for it.
-    if (who.as != role::facilitator && who.as != role::stage)
-        return members_.refuse(id, asked.what, {reason::not_allowed, "", {}});
+    if (!is_allowed) return members_.refuse(id, asked.what, {reason::not_allowed, "", {}});
     if (must_wait)
         return members_.refuse(id, asked.what, {reason::too_busy, "", {}});  // it may not overtake the others
     const auto question = std::make_shared<const keyed_event>(asked.what);
@@ -177,6 +191,8 @@ void room::take_act(member_id id, member& who, const core::act_request& asked, s
     if (const auto* why = std::get_if<refusal>(&decided)) return members_.refuse(id, question->what(), *why);
     if (who.waiting > waiting_max) return members_.refuse(id, question->what(), {reason::too_busy, "", {}});
     if (secrets_.awaits_key(std::get<event>(decided), id, asked)) return;
+    if (!secrets_.seal_papers(std::get<act>(std::get<event>(decided))))
+        return members_.refuse(id, question->what(), {reason::not_saving, "", {}});
     event done = members_.with_heads(std::get<event>(std::move(decided)));
     declare_format_for(done, now_ms);
     pending_.propose(log::keyed(std::move(done)), id, whole_minute(now_ms / 1000));
@@ -199,11 +215,13 @@ void room::apply(const flight& what, const log::placed& place, std::int64_t now_
     const auto* done = std::get_if<act>(&place.what->what());
     const bool regroups = done != nullptr && done->what == deed::agenda;
     const std::vector<std::string> groups = regroups ? state_.group_ids() : std::vector<std::string>{};
+    const bool withdraws_papers = done != nullptr && names_added_pile(state_, *done);
     const bool had_cards = state_.has_cards();
     const std::vector<act> late = admission_.leaving_out(place.what->what());
     const entry_number before = standing_before(place.what->what());
     applied did = state_.apply(place.at.number, place.time, *place.what, place.at.leaf);
     secrets_.note_opening(did);
+    if (done != nullptr && did.done) defer_sorting(*done, did);
     if (did.done || did.opened) last_act_ = place.at.number;
     if (did.done == deed::open || did.done == deed::close) members_.forget_casters();
     if (did.done == deed::close) members_.forget_cut_off();
@@ -217,6 +235,7 @@ void room::apply(const flight& what, const log::placed& place, std::int64_t now_
         for (const std::string& item : did.items) counts_.forget(item);
     if (did.done == deed::cover || did.done == deed::uncover || did.done == deed::project)
         for (const std::string& item : did.items) counts_.show_anew(item);
+    if (withdraws_papers && did.done) counts_.forget(done->item);
     if (did.done == deed::update && is_by_tables(state_.find(done->item)->plan)) counts_.forget(done->item);
 
     if (did.done || did.opened)
@@ -253,6 +272,44 @@ void room::apply(const flight& what, const log::placed& place, std::int64_t now_
     members_.answer_all(what, did.refused ? place_or_refusal(*std::move(did.refused)) : place_or_refusal(place.at));
 }
 
+// A step on the board is not broadcast like other commands: publish_sorting tells the room of many steps at once.
+void room::defer_sorting(const act& command, applied& did) {
+    boards_.note_command();
+    if (!is_board_command(command.what)) return;
+    sorted_.add({command.item, command.round.value_or(state_.find(command.item)->now().number)});
+    did.done.reset();
+}
+
+void room::publish_sorting(std::int64_t now_ms) {
+    for (const core::round_id& id : sorted_.take_due(now_ms)) {
+        const item_state* it = state_.find(id.first);
+        const vote_round* round = it == nullptr ? nullptr : it->round(id.second);
+        if (round == nullptr) continue;
+        if (round->status == item_status::open) {
+            if (disclosure::batch_size(state_, it->plan) > 1) sorted_batches_.add(id);
+            welcomes_.after_count();
+            broadcaster_.note_tally(id.first, id.second);
+            continue;
+        }
+        act command;
+        command.what = deed::sort;
+        command.item = id.first;
+        command.round = id.second;
+        applied did;
+        did.done = command.what;
+        did.items.push_back(id.first);
+        for (std::string& linked : items_linked_by_reasons(state_, id.first)) did.items.push_back(std::move(linked));
+        last_act_ = state_.last();
+        welcomes_.after_act();
+        broadcaster_.tell_change(command, did, now_ms);
+    }
+    for (const core::round_id& id : sorted_batches_.take_due(now_ms)) {
+        counts_.show_anew(id.first);
+        welcomes_.after_count();
+        broadcaster_.note_tally(id.first, id.second);
+    }
+}
+
 void room::close_ended(std::int64_t now_ms) {
     for (const auto& it : state_.items()) {
         if (!it->ends || !it->close_at_zero || now_ms < *it->ends * 1000) continue;
@@ -275,6 +332,8 @@ void room::tick(std::int64_t now_ms) {
         admission_.tell_turned_away(now_ms);
         admission_.leave_out_own(now_ms);
     }
+    boards_.tick(now_ms);
+    publish_sorting(now_ms);
     broadcaster_.tick(now_ms);
     questions_.tick(now_ms);
     for (const member_id id : claims_.due(now_ms)) welcome_again(id, now_ms);
@@ -310,6 +369,7 @@ void room::counted(const count_key& of, const round_result& result, std::int64_t
 }
 
 bool room::idle() const {
+    if (!sorted_.empty() || !sorted_batches_.empty()) return false;
     if (!members_.empty() || has_news() || !pending_.empty() || !secrets_.idle() || !admission_.idle()) return false;
     return std::none_of(
         state_.items().begin(), state_.items().end(), [](const auto& it) { return it->ends.has_value(); });

@@ -5,6 +5,7 @@
 
 #include "server/core/views.hpp"
 #include "server/room/admission.hpp"
+#include "server/room/board_feed.hpp"
 #include "server/room/broadcaster.hpp"
 #include "server/room/card_claims.hpp"
 #include "server/room/pace.hpp"
@@ -53,6 +54,9 @@ public:
 
     // The pages have other keys from now on. Whoever came in with an old one is told so and ended.
     void take_keys(const core::page_keys& fresh);
+
+    // The assistant's link was created or revoked. Whoever used the previous one is disconnected.
+    void take_assistant_link(const std::string& id);
 
     // How people come in from now on, the best way first. What a facilitator chose stays chosen while it is there.
     void move_to(std::vector<way_in> ways);
@@ -144,6 +148,7 @@ private:
     std::string pages_for(const member& desk, const way_in& in);
     void tell_way();
     void choose_way(member_id from, const member& who, const std::string& host);
+    void take_work(member_id from, const member& who, core::working report);
     void join_if_new(const member& who, std::int64_t now_ms);
     member* admit_visitor(
         member_id from, const std::string& token, const std::string& id, const std::string& item, core::language in);
@@ -159,6 +164,8 @@ private:
     void apply(const flight& what, const log::placed& place, std::int64_t now_ms);
     entry_number standing_before(const event& what) const;
     void note_replaced(entry_number ballot, const applied& did, const later_ballot& by);
+    void defer_sorting(const act& command, applied& did);
+    void publish_sorting(std::int64_t now_ms);
     void close_ended(std::int64_t now_ms);
     void keep_newest(const core::pseudonym& participant, bool is_late);
     void turn_lock(std::int64_t now_ms);
@@ -184,6 +191,9 @@ private:
     admission admission_{state_, who_is_who_, log_, pending_, members_};
     card_claims claims_{state_, who_is_who_, log_, pending_, members_};
     question_feed questions_{state_, who_is_who_, members_, out_};
+    board_feed boards_{state_, members_, out_};
+    paced_rounds sorted_{1000};          // whose tallies lack the newest sorting
+    paced_rounds sorted_batches_{5000};  // the same for the batched results of open rounds, which phones get
     ballot_keys ballot_keys_{state_};
     secret_rounds secrets_{state_, who_is_who_, pending_, members_, ballot_keys_, out_};
     broadcaster broadcaster_{state_, counts_, find_results_, members_, admission_.arrived(), ballot_keys_, out_};

@@ -60,7 +60,14 @@ export const clientMessages = () => find(read('server/core/message.cpp'), /\btyp
 
 export const serverMessages = () =>
   find(
-    ['core/frames', 'core/project_frames', 'core/question_frames', 'core/views', 'room/question_feed']
+    [
+      'core/board_frame',
+      'core/frames',
+      'core/project_frames',
+      'core/question_frames',
+      'core/views',
+      'room/question_feed',
+    ]
       .map((name) => read(`server/${name}.cpp`))
       .join(''),
     /"type"(?::|, )"(\w+)"/g,
@@ -85,7 +92,7 @@ export const closeReasons = () =>
 /** The allowed fields of each kind of object in an agenda. */
 export const agendaObjects = () =>
   find(
-    ['agenda', 'agenda_pictures', 'agenda_links', 'agenda_previous', 'agenda_review']
+    ['agenda', 'agenda_pictures', 'agenda_links', 'agenda_previous', 'agenda_review', 'agenda_meeting']
       .map((name) => read(`server/record/state/${name}.cpp`))
       .join(''),
     /(?:is_object_of\(\s*|agenda_members = )\{([^}]+)\}/g,
