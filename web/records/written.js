@@ -58,7 +58,7 @@ export function createWritten(i18n) {
           el('span', { class: 'soft small num' }, i18n.t('written_responses', { n: stack.count })),
         ),
         categoryLine(item, result, stack.term),
-        stack.ideas.length > 1 ? el('p', { class: 'soft small' }, othersIn(stack).join(' · ')) : null,
+        othersIn(stack).length > 0 ? el('p', { class: 'soft small' }, othersIn(stack).join(' · ')) : null,
       ),
     );
 

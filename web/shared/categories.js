@@ -20,7 +20,7 @@ export const isSwot = (categories) =>
 /**
  * An idea appears under every category it was written in, and a merged group follows its first term. An idea without a known
  * category goes into the first one, so that it is never lost.
- * @template {{term: string}} Stack
+ * @template {{term: string, categories?: string[]}} Stack
  * @param {Category[]} categories
  * @param {Stack[]} stacks
  * @param {import('./wire.js').Result['categories']} placed
@@ -30,7 +30,7 @@ export function byCategory(categories, stacks, placed) {
   const byTerm = new Map(Object.entries(placed ?? {}));
   const columns = categories.map((category) => ({ ...category, stacks: /** @type {Stack[]} */ ([]) }));
   for (const stack of stacks) {
-    const own = columns.filter(({ id }) => byTerm.get(stack.term)?.includes(id));
+    const own = columns.filter(({ id }) => (stack.categories ?? byTerm.get(stack.term))?.includes(id));
     for (const column of own.length > 0 ? own : columns.slice(0, 1)) column.stacks.push(stack);
   }
   return columns;

@@ -5,7 +5,7 @@ import { toNumber } from './numbers.js';
 
 /** @typedef {import('./wire.js').Wire} Wire */
 /** @typedef {{term: string, text: string, count: number}} Idea `term`: as it is counted; `text`: the spelling to show; `count`: how many wrote it */
-/** @typedef {{term: string, text: string, count: number, ideas: Idea[]}} Stack named after the first of its ideas, which speaks for all */
+/** @typedef {{term: string, text: string, count: number, ideas: Idea[], topic?: string, titled?: true, categories?: string[], omitted?: string}} Stack named after its first idea, unless it is `titled` */
 
 /**
  * The largest first; equals stand as in the result. A text that is told no more (it was covered) is in no stack.
@@ -15,7 +15,7 @@ import { toNumber } from './numbers.js';
  */
 export function stacksOf(result, joined = result.merged ?? []) {
   const terms = result.ranking.flat();
-  const stack_of = new Map(joined.flatMap((stack) => stack.map((term) => [term, stack])));
+  const stack_of = new Map((result.topics ? [] : joined).flatMap((stack) => stack.map((term) => [term, stack])));
   /** @param {string} term @returns {Idea} */
   const idea = (term) => ({
     term,
@@ -23,23 +23,31 @@ export function stacksOf(result, joined = result.merged ?? []) {
     count: toNumber(result.scores[term] ?? 0),
   });
   const told = new Set(terms),
-    placed = new Set();
+    placed = new Set(result.topics?.flatMap((topic) => topic.terms));
+  /** A message may omit a topic's ideas, but never changes its text or count. @type {Stack[]} */
+  const topics = (result.topics ?? []).map(({ id, terms: own, count, ...rest }) => ({
+    ...rest,
+    topic: id,
+    term: own[0] ?? `#${id}`,
+    count: toNumber(count),
+    ideas: own.map(idea),
+  }));
   const stacks = terms.flatMap((term) => {
     if (placed.has(term)) return [];
     const ideas = (stack_of.get(term) ?? [term]).filter((each) => told.has(each)).map(idea);
     for (const each of ideas) placed.add(each.term);
     return [{ ...ideas[0], count: ideas.reduce((all, { count }) => all + count, 0), ideas }];
   });
-  return stacks.sort((a, b) => b.count - a.count);
+  return [...topics, ...stacks].sort((a, b) => b.count - a.count);
 }
 
 /** The stacks of one round. @param {import('./wire.js').Item} item @param {{result: import('./wire.js').Result, round: number}} counted */
 export const stacksIn = (item, { result, round }) =>
   stacksOf(result, (item.rounds ?? []).find((each) => each.round === round)?.stacks);
 
-/** The other texts of a stack, each in its own direction. @param {Stack} stack @param {string} [term] */
-export const othersIn = ({ ideas, term: speaker }, term = speaker) =>
-  ideas.filter((idea) => idea.term !== term).map(({ text }) => `\u2068${text}\u2069`);
+/** The other texts of a stack, each in its own direction. @param {Stack} stack */
+export const othersIn = ({ ideas, text: title }) =>
+  ideas.filter(({ text }) => text !== title).map(({ text }) => `\u2068${text}\u2069`);
 
 /** Ideas are shown as cards, all other short texts as a cloud. @param {import('./wire.js').Item|null|undefined} item */
 export const isCards = (item) => item?.as === 'cards';

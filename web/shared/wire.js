@@ -8,6 +8,8 @@ export const HELLO = 'hello';
 export const CAST = 'cast';
 export const ACT = 'act';
 export const ADDRESS = 'address';
+export const WORKING = 'working';
+export const BOARD = 'board';
 export const ARRIVALS = 'arrivals'; // also the name of its answer
 export const PING = 'ping';
 export const REST = 'rest';
@@ -33,6 +35,10 @@ export const PONG = 'pong';
 export const PACE = 'pace';
 export const BYE = 'bye';
 
+/** The server's limit on all that the options of one vote came from. */
+export const SOURCES_MAX = 200;
+
+/** @typedef {{members?: number, quorum?: string, secrecy?: Secrecy, chair?: string, secretary?: string}} Meeting */
 /** @typedef {string} Lang a BCP 47 tag, such as 'ar' or 'pt-BR' */
 /** @typedef {string} Digits a numbering system of CLDR; a workshop's setting is 'latn' or 'arab' */
 /** @typedef {string|{[lang: Lang]: any, plain?:string, struck?:boolean}} T a text in one or more languages; the last two are the pages' own: see annulled.js */
@@ -64,8 +70,9 @@ export const BYE = 'bye';
 /** @typedef {'sums'|'ratings'|'grades'|'estimates'|'matrix'|'duels'|'rounds'|'budget'|'committee'|'concordance'|'words'|'sheets'|'histogram'} ResultForm */
 /** @typedef {{ballot:BallotForm, result:ResultForm, unit:string, shares:boolean, chart?:ChartLayout}} Form `unit` is a key of the words `sheet`; with `shares` a score is a share of the base */
 /** @typedef {{kind:'bars'|'diverging'|'range'|'plane'|'terms'|'none'|'histogram', unit:string, ranked:boolean, scale?:[Wire, Wire]}} ChartLayout `ranked`: once it is closed; `scale`: the values at the start and the end of a track */
-/** @typedef {{phone?:number, hands?:number, tablet?:number}} Channels how the ballots came; absent where all came by phone */
-/** @typedef {{round:number, status:Status, ballots:number, check?:string, seen?:boolean, void?:T, void_options?:Record<string, T>, excluded?:number, limits?:{min?:string, max?:string}, opened?:true, reopened?:true, edited?:{before:string, after:string}[], stacks?:string[][], hands?:Record<string, number>, channels?:Channels, notices?:Notice[], basis?:string, voted_on?:Record<string, number>}} Round `seen`: the room knows its result; `stacks`: texts that mean the same, the speaker first; `hands`: raised ones by option */
+/** @typedef {{phone?:number, hands?:number, tablet?:number, paper?:number}} Channels how the ballots came; absent where all came by phone */
+/** @typedef {{id:string, state:'typing'|'ready'|'added'|'withdrawn', count:number}} Pile of paper ballots */
+/** @typedef {{round:number, status:Status, ballots:number, check?:string, seen?:boolean, void?:T, void_options?:Record<string, T>, excluded?:number, limits?:{min?:string, max?:string}, opened?:true, reopened?:true, edited?:{before:string, after:string}[], stacks?:string[][], flip_chart?:number, hands?:Record<string, number>, paper?:'mixed'|'only', piles?:Pile[], channels?:Channels, notices?:Notice[], basis?:string, voted_on?:Record<string, number>}} Round `seen`: the room knows its result; `stacks`: texts that mean the same, the speaker first; `hands`: raised ones by option */
 /** @typedef {{text: string, count: number}} Reason */
 /** @typedef {{id: string, text: T, for?: Reason[], against?: Reason[], more?: {for?: number, against?: number}}} OptionReasons `more`: how many are left out */
 /** @typedef {{vote: string, options?: string[], round?: number, optional?: boolean}} ReasonsRequest `round`: of that vote, which is to follow */
@@ -76,6 +83,8 @@ export const BYE = 'bye';
  * @property {number} [seats]
  * @property {string} [tie_break]
  * @property {string} [majority]
+ * @property {'more_than'|'at_least'} [majority_rule]
+ * @property {'cast'|'present'|'members'} [majority_of]
  * @property {number|'cards'} [eligible]
  * @property {unknown} [quorum]
  * @property {Record<string, Wire>} [group_weights]
@@ -147,6 +156,8 @@ export const BYE = 'bye';
  * @property {'live'|'hidden'} [results] what a round begins with
  * @property {number} [batch] votes that are added to a live result together; the workshop's `group_limit` if absent
  * @property {Secrecy} [secrecy] of a vote; pseudonymous if absent
+ * @property {{eligible?: number|'cards', quorum?: Wire, secrecy?: Secrecy}} [own_rules] for staff, if the meeting has rules: what the vote itself states
+ * @property {Wire[]} [quorums] by round, if they differ
  * @property {boolean} [settled] voting under this id was open at some time, so its secrecy stays
  * @property {Status} status
  * @property {number} round
@@ -190,6 +201,7 @@ export const BYE = 'bye';
  * @property {T} title
  * @property {boolean} sample
  * @property {boolean} [rehearsal] a sample that is a copy of another workshop
+ * @property {Meeting} [meeting] for staff
  * @property {number} [head_count] for staff
  * @property {string} [review_of] for staff: the join code of the plan that it reviews
  * @property {boolean} [archived]
@@ -213,7 +225,7 @@ export const BYE = 'bye';
 /** @typedef {{size:number, path:string}} Qr */
 /** @typedef {{url:string, host:string, qr:Qr, plan?:{url:string, qr:Qr}, wifi?:{name:string, password?:string, qr:Qr}, alone?:true, local?:true, online?:{url:string, host:string, qr:Qr, down?:true, unconfirmed?:true}}} Join `local`: no phone can reach it; `alone`: because there is no network */
 /** @typedef {{host:string, adapter:string, by:string}} Host an address of the server, and by which adapter it is reached */
-/** @typedef {{phone:string, stage:string, desk:string, records:string, tablet?:{url:string, qr:Qr}, desk_qr?:Qr, hosts?:Host[]}} Pages `tablet`: for one that goes round */
+/** @typedef {{phone:string, stage:string, desk:string, records:string, tablet?:{url:string, qr:Qr}, desk_qr?:Qr, assistant?:{id:string, url:string, qr:Qr}, hosts?:Host[]}} Pages `tablet`: for one that goes round */
 /** @typedef {{option:string, with:string[], by:'order'|'backward', round?:number}} PartedTie who lost to an equal by the rule's own order */
 /**
  * @typedef {object} Decision what a round decided; while it is open, how it would end now
@@ -248,8 +260,10 @@ export const BYE = 'bye';
  * @property {null|{options:string[], seats:number}} tie
  * @property {Record<string, Project>} [sheets] by table and number: "3-1"; as corrected, and without what is hidden or annulled
  * @property {Record<string, Translations>} [translations] by project
+ * @property {{id: string, text: string, titled?: true, count: number | string, terms: string[], categories?: string[], omitted?: string}[]} [topics] of a round that was sorted on the board
+ * @property {Record<string, number>} [flip_chart] by term, how much of its score came from paper
  * @property {string[][]} [merged] groups of merged terms; the first term names the group
- * @property {{ballots:number, empty:number, invalid:number, counted:number, weight:Wire}} turnout
+ * @property {{ballots:number, empty:number, spoiled?:number, invalid:number, counted:number, weight:Wire}} turnout
  */
 /** @typedef {{how:T, decided?:T, tie?:T, margin?:T, robust?:T, equal?:T, common?:T, divides?:T}} Explained why the result is what it is, in sentences */
 /** @typedef {[Cell, number]} GroupFigure what a group says of an option, and its bar in thousandths of the longest */
@@ -273,7 +287,9 @@ export const BYE = 'bye';
  * @property {GroupTally[]} [groups] phones get them while the projector shows them; in a very long tally, each has only `figures` and no `result`
  */
 /** @typedef {{id:string, connected:number, voters:number, voted?:number, here?:number}} RoomGroup nobody knows how many of a group have voted in a secret vote */
-/** @typedef {{type?:'room', connected:number, voters:number, people?:number, voted:number, here?:number, item?:string, saving:boolean, behind?:number, locked?:true, cut_off?:Record<string, number>, rush?:{voters:number, seconds:number, since:number}, full?:{connected:number, largest:number, from:string}, groups?:RoomGroup[], cards?:CardTotals, walls?:[number, number][], shown?:number, last?:number}} Room `walls`: how large each open one is; `shown`: for them, since when their picture is there; `last`: when the newest ballot came */
+/** @typedef {{task:'sorting'|'questions'|'paper', item?:string, round?:number, detail?:string}} Work */
+/** @typedef {Work & {role:'facilitator'|'assistant', page:string}} WorkReport */
+/** @typedef {{type?:'room', work?:WorkReport[], connected:number, voters:number, people?:number, voted:number, here?:number, item?:string, saving:boolean, behind?:number, locked?:true, cut_off?:Record<string, number>, rush?:{voters:number, seconds:number, since:number}, full?:{connected:number, largest:number, from:string}, groups?:RoomGroup[], cards?:CardTotals, walls?:[number, number][], shown?:number, last?:number}} Room `walls`: how large each open one is; `shown`: for them, since when their picture is there; `last`: when the newest ballot came */
 /** @typedef {{winner:string, loser:string}|{tie:string[]}|{skip:string[]}} Pair */
 /** @typedef {{what?:string, lead?:string, with?:string, step?:string, by?:string, cost?:string, sign?:string}} Project what a table wrote down of one */
 /** @typedef {{choice?:string, approve?:string[], points?:Record<string, number>, scores?:Record<string, any>, ranking?:(string|string[])[], pairs?:Pair[], words?:string[], categories?:string[], number?:string|number, table?:string, after?:number, seen?:number, ids?:number[], sheets?:Project[], withheld?:true}} Ballot `{}` abstains; `withheld`: a secret one that this phone did not cast */

@@ -2,6 +2,7 @@
 // Pure: no page, no clock. The page draws what this says and decides nothing itself.
 
 import { asItStands } from '../shared/annulled.js';
+import { isPaperOnly } from '../shared/paper.js';
 import { secrecyOf } from '../shared/secrecy.js';
 import { isByTables, projectsOf } from '../shared/projects.js';
 import { optionsWithReasons } from '../shared/reasons.js';
@@ -72,7 +73,7 @@ export function sceneOf(state) {
 }
 
 /** @param {Tally|null} tally @returns {boolean} whether it has a result that says something */
-const says = (tally) => tally?.result !== undefined && tally.result.turnout.counted > 0;
+const says = (tally) => tally?.result !== undefined && (tally.result.turnout.counted > 0 || !!tally.result.flip_chart);
 
 /** A closed round without a ballot changes nothing: the wall says so and shows the one that stands. @param {State} state @param {Item} item @param {number} round */
 function idleRound(state, item, round) {
@@ -93,7 +94,9 @@ function voteScene(state, item, round) {
   const seen = tally?.result !== undefined && (earlier || item.revealed);
   /** @type {View} */
   let view = 'hidden';
-  if (seen)
+  // People who mark papers need the numbered options and the rule.
+  const is_marking = status === 'open' && isPaperOnly(item) && !!item.options?.length;
+  if (seen && !is_marking)
     view =
       state.stage.view === 'groups' && !uncut && !isCards(item) && tally?.groups !== undefined
         ? 'groups'

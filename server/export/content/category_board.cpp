@@ -60,9 +60,12 @@ category_board category_board_of(const voice& in, const decision& of) {
     for (const category& one : categories_of(of.plan)) board.fields.push_back({one.id, in.text(one.name)});
     board.columns = board_columns(board.fields.size());
     for (const idea_stack& stack : stacks_of(of)) {
+        const bool has_title = of.topic_titles.contains(stack.texts.front());
+        const char* separator = has_title ? " · " : " = ";
         std::string text;
         for (const std::string& term : stack.texts)
-            text.append(text.empty() ? "" : " = ").append(label_of(in, of, term));
+            text.append(text.empty() ? "" : separator).append(own_label_of(in, of, term));
+        if (has_title) text = in(words::pair, label_of(in, of, stack.texts.front()), text);
         for (category_board::field& field : board.fields)
             if (is_in_category(of, stack.texts.front(), field.id))
                 field.cards.push_back({text, in.number(stack.ideas)});

@@ -25,8 +25,11 @@ std::vector<std::string> left_ideas(const voice& in, const minutes& told, const 
     std::vector<std::string> left;
     for (const idea_stack& stack : stacks_of(of)) {
         const auto& texts = stack.texts;
-        if (std::none_of(texts.begin(), texts.end(), [&](const std::string& one) { return taken.contains(one); }))
-            left.push_back(label_of(in, of, texts.front()));
+        if (std::any_of(texts.begin(), texts.end(), [&](const std::string& one) { return taken.contains(one); }))
+            continue;
+        // Merged ideas say the same, but those of a topic do not.
+        const std::size_t listed = of.result.contains("topics") ? texts.size() : 1;
+        for (std::size_t i = 0; i < listed; ++i) left.push_back(own_label_of(in, of, texts[i]));
     }
     return left;
 }

@@ -5,6 +5,7 @@
 #include "server/disclosure/shown_result.hpp"
 #include "server/record/results/round_filter.hpp"
 #include "server/record/state/hidden_text.hpp"
+#include "server/record/state/meeting_rules.hpp"
 
 #include <sawt/content.hpp>
 #include <sawt/role.hpp>
@@ -61,12 +62,6 @@ std::vector<named_ballot> named_ballots(const chronicle& of, const item_state& i
     return all;
 }
 
-std::vector<std::vector<std::string>> told_stacks(const item& vote, const vote_round& round) {
-    std::vector<std::vector<std::string>> all = round.stacks.all();
-    for (auto& stack : all) std::erase_if(stack, [&](const std::string& term) { return vote.covered.contains(term); });
-    return all;
-}
-
 // Those that came into the log too late or against the rules, and those that were turned away at the door.
 refusals refused_in(const chronicle& of, const item& vote, const vote_round& round) {
     refusals all = of.refused_ballots(vote.id, round.number);
@@ -89,7 +84,7 @@ decision decision_of(const chronicle& of, const item_state& it, const vote_round
     const disclosure::shown_result shown =
         disclosure::show(of.state(), it, round, counted, disclosure::extent::document);
     decision told;
-    told.plan = it.plan;
+    told.plan = vote_in_round(it.plan, round);
     told.round = round.number;
     told.rounds = static_cast<round_number>(it.rounds.size());
     told.stands = it.standing() == &round;
@@ -118,7 +113,10 @@ decision decision_of(const chronicle& of, const item_state& it, const vote_round
     told.chart = chart_model_of(it.plan, told.result, told.decided, round.status, told.sheet);
     told.groups = cuts_of(it.plan, shown.groups);
     told.by_name = named_ballots(of, it, round);
-    told.stacks = told_stacks(it.plan, round);
+    for (shown_topic& topic : shown_topics(it.plan, round, counted.total)) {
+        if (!topic.title.empty()) told.topic_titles[topic.terms.front()] = std::move(topic.title);
+        told.stacks.push_back(std::move(topic.terms));
+    }
     told.why = explain(of.state().plan(), it.plan, merged);
     if (asks_for_reasons(it.plan)) told.reasons = reasons_in(of.state(), it, round);
     told.is_in_survey = of.state().plan().rules.self_paced;
@@ -198,11 +196,16 @@ std::uint32_t card_in_name(std::string_view name) {
     return is_card ? static_cast<std::uint32_t>(std::stoul(std::string(name.substr(1)))) : 0;
 }
 
-bool decision::has_result() const { return ballots_that_are("counted") > 0; }
+bool decision::has_result() const {
+    return ballots_that_are("counted") > 0 || !at(result, {"flip_chart"}).empty() ||
+        (is_by_tables(plan) && decided.is == verdict::kind::opinion);
+}
 
 std::uint64_t decision::ballots_that_are(std::string_view kind) const {
     const json& count = at(result, {"turnout", kind});
-    return count.is_number() ? count.get<std::uint64_t>() : 0;
+    if (!count.is_number()) return 0;
+    const json& spoiled = at(result, {"turnout", "spoiled"});
+    return count.get<std::uint64_t>() - (kind == "empty" && spoiled.is_number() ? spoiled.get<std::uint64_t>() : 0);
 }
 
 std::uint64_t decision::refused_ballots() const {

@@ -82,6 +82,7 @@ struct decision {
     std::vector<group_cut> groups;
     std::vector<named_ballot> by_name;             // those that count; empty unless the vote is named
     std::vector<std::vector<std::string>> stacks;  // texts that were put together, without covered ones
+    std::map<std::string, std::string, std::less<>> topic_titles{};  // the organisers' wordings, by first term
     explanation why;
     bool is_annulled = false;
     std::set<std::string, std::less<>> struck_options;  // the ids of annulled options
@@ -91,7 +92,8 @@ struct decision {
     bool is_void() const { return is_annulled; }
     bool is_void(std::string_view option) const { return struck_options.contains(option); }
     bool has_result() const;
-    std::uint64_t ballots_that_are(std::string_view kind) const;  // "counted", "empty", "invalid" or "superseded"
+    // "counted", "empty" (without spoiled papers), "spoiled", "invalid" or "superseded"
+    std::uint64_t ballots_that_are(std::string_view kind) const;
     bool adopts(std::string_view option) const {
         return status == item_status::closed && is_shown_as_adopted(plan, decided, option);
     }

@@ -22,6 +22,7 @@ public:
         if (!is_log && place_ != facts_for::table_cell) add_turnout();
         if (!is_log) add_phrase("channels", channels_text(in_, of_.by_channel));
         add_answers();
+        add_sorting();
         if (is_report || is_log) add_count("superseded", words::replaced, "superseded");
         if (is_report) add_record();
         if (is_under_chart && of_.plan.ballots == secrecy::secret)
@@ -68,6 +69,13 @@ private:
         add_count("invalid", words::invalid, "invalid");
         if (of_.is_in_survey && place_ == facts_for::report)
             add("not-reached", words::report_not_reached, in_.number(of_.voters - std::min(of_.voters, of_.ballots)));
+    }
+
+    void add_sorting() {
+        std::uint64_t copied = 0;
+        for (const nlohmann::json& count : at(of_.result, {"flip_chart"})) copied += count.get<std::uint64_t>();
+        if (copied > 0) add("flip-chart", words::flip_chart_ideas, in_.number(copied));
+        if (!of_.topic_titles.empty()) add_phrase("topic-titles", in_(words::topic_titles_note));
     }
 
     void add_record() {

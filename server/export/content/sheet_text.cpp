@@ -52,6 +52,11 @@ std::size_t number_of(const decision& of, std::string_view option) {
 }
 
 std::string label_of(const voice& in, const decision& of, std::string_view option) {
+    const auto title = of.topic_titles.find(option);
+    return title == of.topic_titles.end() ? own_label_of(in, of, option) : in.translation(title->second);
+}
+
+std::string own_label_of(const voice& in, const decision& of, std::string_view option) {
     if (const std::size_t number = number_of(of, option); number > 0) return in.text(of.plan.options[number - 1].text);
     if (const chart_row* range = asks_for_number(of.plan) ? of.chart.find(option) : nullptr)
         return said(in, of, range->notes.front());

@@ -17,6 +17,9 @@ std::size_t number_of(const decision& of, std::string_view option);
 
 // As it was written, without isolates.
 std::string label_of(const voice& in, const decision& of, std::string_view option);
+
+// The same, except that the first idea of a topic keeps its own words instead of standing for the topic.
+std::string own_label_of(const voice& in, const decision& of, std::string_view option);
 std::string names_of(const voice& in, const decision& of, std::span<const std::string> options);
 
 // "31% of the votes (weighted by group)"

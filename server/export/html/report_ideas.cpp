@@ -24,7 +24,10 @@ std::string category_note(const voice& in, const decision& of, std::string_view 
 // "Laboratory, a laboratory for leather 3"
 std::string stack_html(const voice& in, const decision& of, const idea_stack& one) {
     std::string html;
-    for (const std::string& text : one.texts) html += (html.empty() ? "" : " = ") + bdi(label_of(in, of, text));
+    const char* separator = of.result.contains("topics") ? " / " : " = ";
+    for (const std::string& text : one.texts) html += (html.empty() ? "" : separator) + bdi(own_label_of(in, of, text));
+    if (of.topic_titles.contains(one.texts.front()))
+        html = in(words::pair, "<b data-topic>" + bdi(label_of(in, of, one.texts.front())) + "</b>", html);
     return "<span data-stack=\"" + std::to_string(one.texts.size()) + "\">" + html +
         category_note(in, of, one.texts.front()) + " <b>" + in.number(one.ideas) + "</b></span>";
 }
@@ -68,7 +71,8 @@ std::string ideas(const voice& in, const minutes& told, const decision& of) {
         }
     if (!at(of.result, {"categories"}).is_null()) return html;  // the board has the others
     if (html.empty() && !of.plan.as_cards) return {};
-    if (html.empty() && std::ranges::all_of(all, [](const idea_stack& one) { return one.texts.size() == 1; })) {
+    if (html.empty() && of.topic_titles.empty() &&
+        std::ranges::all_of(all, [](const idea_stack& one) { return one.texts.size() == 1; })) {
         for (const std::string& answer : written_responses(in, of)) html += "<li>" + prose(answer) + "</li>";
         return "<ul data-into=\"\">" + html + "</ul>";
     }
@@ -106,7 +110,8 @@ std::string sources(const voice& in, const minutes& told, const decision& of) {
                 const bool is_text = earlier->plan.options.empty();
                 if (is_text && is_covered(earlier->plan, one)) continue;
                 const std::string name = is_text ? term_in(earlier->plan, one) : one,
-                                  label = label_of(in, *earlier, name), category = category_note(in, *earlier, name);
+                                  label = own_label_of(in, *earlier, name),
+                                  category = category_note(in, *earlier, name);
                 const std::size_t number = number_of(*earlier, name);
                 const bool is_same = repeats(carried, label) ||
                     (number > 0 && repeats(earlier->plan.options[number - 1], in.text(carried.text)));

@@ -59,8 +59,12 @@ export async function hold(t) {
   await vote('sample-employees');
   await vote('sample-ideas');
   const ideasOf = ({ wordings }) => wordings.map(([, text]) => text);
-  for (const ideas of TOPICS.map(ideasOf).filter(({ length }) => length > 1))
-    await desk.act('merge', { item: 'sample-ideas', options: ideas.map(({ ar }) => ar) });
+  for (const topic of TOPICS)
+    await desk.act('sort', {
+      item: 'sample-ideas',
+      options: ideasOf(topic).map(({ ar }) => ar),
+      what: { topic: topic.id, new: true },
+    });
 
   const topics = TOPICS.map((topic) => ({
     id: topic.id,

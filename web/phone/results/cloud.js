@@ -8,16 +8,22 @@ import { bareForm } from '../../shared/same_form.js';
 const MOST = 60; // on a phone nobody reads more
 
 /** @param {any} result @returns {{term: string, text: string, count: any, size: number}[]} size from 0 to 1 */
-export function termsOf({ scores, spellings, merged = [] }) {
+export function termsOf({ scores, spellings, merged = [], topics }) {
   const counts = { ...scores };
-  for (const [first, ...rest] of merged)
+  const titles = new Map();
+  for (const { id, text, count, terms } of topics ?? []) {
+    for (const term of terms) delete counts[term];
+    counts[terms[0] ?? `#${id}`] = count;
+    titles.set(terms[0] ?? `#${id}`, text);
+  }
+  for (const [first, ...rest] of topics ? [] : merged)
     for (const term of rest) {
       counts[first] = toNumber(counts[first]) + toNumber(counts[term]);
       delete counts[term];
     }
   const all = Object.entries(counts).map(([term, count]) => ({
     term,
-    text: spellings?.[term] ?? term,
+    text: titles.get(term) ?? spellings?.[term] ?? term,
     count: /** @type {any} */ (count),
     weight: toNumber(/** @type {any} */ (count)),
   }));

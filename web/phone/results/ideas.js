@@ -2,8 +2,8 @@
 
 import { byCategory, categoriesOf } from '../../shared/categories.js';
 import { el, keyed, setAttr, setShown, setText, setWords } from '../../shared/dom.js';
-import { bareForm } from '../../shared/same_form.js';
 import { stacksOf } from '../../shared/stacks.js';
+import { termHash, termOf } from '../../shared/term_of.js';
 
 /** @typedef {import('../../shared/i18n.js').I18n} I18n */
 /** @typedef {import('../../shared/wire.js').Result} Result */
@@ -12,10 +12,26 @@ const MOST = 100; // on a phone nobody reads more
 
 const createList = () => el('div', null, el('ol', { class: 'ideas' }), el('p', { class: 'soft' }));
 
-/** @param {I18n} i18n @param {Element} root @param {import('../../shared/stacks.js').Stack[]} stacks @param {Map<string, string>} marks */
-function showList(i18n, root, stacks, marks) {
-  const [list, none] = root.children,
-    mine = new Set([...marks.keys()].map(bareForm));
+/**
+ * Which of the texts are in a stack. A long result has only hashes of most ideas.
+ * @param {import('../../shared/wire.js').Item} item @param {string[]} texts @returns {(stack: import('../../shared/stacks.js').Stack) => string[]}
+ */
+export const ownIdeas =
+  (item, texts) =>
+  ({ ideas, omitted }) => {
+    const { languages, merge_ta_marbuta } = /** @type {Record<string, any>} */ (item.params ?? {});
+    return texts.filter((text) => {
+      const term = termOf(text, languages, merge_ta_marbuta);
+      return (
+        ideas.some((idea) => idea.term === term || idea.text === text) ||
+        omitted?.match(/.{8}/g)?.includes(termHash(term))
+      );
+    });
+  };
+
+/** @param {I18n} i18n @param {Element} root @param {import('../../shared/stacks.js').Stack[]} stacks @param {ReturnType<typeof ownIdeas>} ownIn */
+function showList(i18n, root, stacks, ownIn) {
+  const [list, none] = root.children;
   setShown(none, stacks.length === 0);
   setText(none, i18n.t('no_words'));
   keyed(
@@ -29,11 +45,22 @@ function showList(i18n, root, stacks, marks) {
         el('bdi', { dir: 'auto' }),
         el('span', { class: 'bar-note' }),
         el('span', { class: 'small soft num' }),
+        el('ul', { class: 'own-ideas' }),
       ),
-    (node, { term, text, count, ideas }) => {
-      const [words, note, number] = node.children,
-        is_mine = ideas.some((idea) => mine.has(bareForm(idea.text)));
+    (node, stack) => {
+      const [words, note, number, own] = node.children,
+        { term, text, count } = stack,
+        mine = ownIn(stack),
+        is_mine = mine.length > 0;
+      keyed(
+        own,
+        stack.topic && String(mine) !== text ? mine : [],
+        (one) => one,
+        () => el('li', { dir: 'auto' }),
+        setText,
+      );
       setAttr(node, 'data-term', term);
+      setAttr(node, 'data-topic', stack.topic ?? false);
       setAttr(node, 'data-mine', is_mine);
       setText(words, text);
       setText(note, is_mine ? i18n.t('mine') : '');
@@ -49,7 +76,8 @@ export function createIdeas(i18n) {
   const root = createList();
   return {
     root,
-    update: (_, { tally, marks }) => showList(i18n, root, stacksOf(/** @type {Result} */ (tally.result)), marks),
+    update: (item, { tally, marks }) =>
+      showList(i18n, root, stacksOf(/** @type {Result} */ (tally.result)), ownIdeas(item, [...marks.keys()])),
   };
 }
 
@@ -68,7 +96,7 @@ export function createIdeasByCategory(i18n) {
           el('section', { class: 'stack', 'data-category': id }, el('h2', { class: 'category-name' }), createList()),
         ({ children: [title, list] }, { name, stacks }) => {
           setWords(title, i18n.pick(name));
-          showList(i18n, list, stacks, marks);
+          showList(i18n, list, stacks, ownIdeas(item, [...marks.keys()]));
         },
       );
     },

@@ -1,6 +1,7 @@
 // Into which options of a vote the phone's own texts went: an option says which earlier texts or options it came from. Pure.
 
 import { bareForm } from '../../shared/same_form.js';
+import { SOURCES_MAX } from '../../shared/wire.js';
 
 /** @typedef {import('../../shared/wire.js').Ballot} Ballot */
 /** @typedef {import('../../shared/wire.js').Item} Item */
@@ -42,5 +43,7 @@ export function ownIn(item, items, own) {
   const found = (item.options ?? []).filter(({ from = [] }) =>
     from.map((source) => leadsToMe(source, 3)).includes(true),
   );
-  return asked ? new Set(found.map(({ id }) => id)) : null;
+  // At the limit, topics name only some of their ideas, so finding none proves nothing.
+  const sources = (item.options ?? []).flatMap(({ from = [] }) => from.flatMap(({ options }) => options));
+  return asked && (found.length > 0 || sources.length < SOURCES_MAX) ? new Set(found.map(({ id }) => id)) : null;
 }

@@ -47,12 +47,32 @@ export function ratedBy(item, all) {
 
 /** @param {import('../../shared/wire.js').Tally} tally @param {Result} all @returns {Column[]} */
 export function columnsOf({ ballots, voters, groups, sheet }, all) {
-  const everyone = { id: EVERYONE, ballots, voters, result: all, figures: sheet?.figures ?? [], merged: [] };
+  const stacks = all.topics ? stacksOf(all) : [];
+  /** A row that names a topic counts all of its ideas. @param {Result} result @returns {Result} */
+  function byTopic(result) {
+    if (stacks.length === 0) return result;
+    const own = new Map(Object.entries(result.scores)),
+      sums = stacks.map(({ ideas, count }) =>
+        result === all ? count : ideas.reduce((sum, { term }) => sum + toNumber(own.get(term) ?? 0), 0),
+      ),
+      most = Math.max(...sums);
+    return {
+      ...result,
+      scores: Object.fromEntries(
+        stacks.map(({ term }, at) => [
+          term,
+          Number.isInteger(sums[at]) ? sums[at] : `${Math.round(sums[at] * 100)}/100`,
+        ]),
+      ),
+      winners: stacks.filter((_, at) => sums[at] === most).map(({ term }) => term),
+    };
+  }
+  const everyone = { id: EVERYONE, ballots, voters, result: byTopic(all), figures: sheet?.figures ?? [], merged: [] };
   return [
     everyone,
     ...(groups ?? []).flatMap((group) =>
       group.result
-        ? [{ ...group, result: group.result, figures: group.figures ?? [], merged: group.merged ?? [] }]
+        ? [{ ...group, result: byTopic(group.result), figures: group.figures ?? [], merged: group.merged ?? [] }]
         : [],
     ),
   ];

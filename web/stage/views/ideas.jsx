@@ -13,7 +13,8 @@ import { cardLayouts } from './idea_layouts.js';
 /** @param {{stack: Stack, paging: string, brief?: boolean}} props `brief`: without the other texts of the stack */
 function Card({ stack, paging, brief = false }) {
   const { i18n } = useProjector();
-  const { term, text, count, ideas } = stack;
+  const { term, text, count, ideas } = stack,
+    others = brief ? [] : othersIn(stack);
   return (
     <li
       class={`card panel ${paging}`}
@@ -24,12 +25,12 @@ function Card({ stack, paging, brief = false }) {
       <p class="card-text" dir="auto">
         <span>{text}</span>
       </p>
-      {count > 1 && (
+      {(count > 1 || others.length > 0) && (
         <div class="card-footer">
           <bdi class="card-count num">{brief ? `×${i18n.number(count)}` : i18n.t('ideas', { n: count })}</bdi>
-          {!brief && ideas.length > 1 && (
+          {others.length > 0 && (
             <p class="card-rest fit-exempt" dir="auto">
-              {othersIn(stack).join(' · ')}
+              {others.join(' · ')}
             </p>
           )}
         </div>
@@ -44,7 +45,7 @@ function Cards({ stacks }) {
     page = usePage(fit.pages);
   return (
     <FitList class="cards" fit={fit} page={page} items={stacks}>
-      {(stack, paging) => <Card key={stack.term} stack={stack} paging={paging} />}
+      {(stack, paging) => <Card key={stack.topic ? `#${stack.topic}` : stack.term} stack={stack} paging={paging} />}
     </FitList>
   );
 }
@@ -57,7 +58,9 @@ export function Ideas({ item, result, round, is_open }) {
   if (categories.length > 0)
     return (
       <Board counted categories={categories.map(({ stacks: items, ...category }) => ({ ...category, items }))}>
-        {(stack, paging) => <Card key={stack.term} stack={stack} paging={paging} brief />}
+        {(stack, paging) => (
+          <Card key={stack.topic ? `#${stack.topic}` : stack.term} stack={stack} paging={paging} brief />
+        )}
       </Board>
     );
   if (stacks.length > 0) return <Cards stacks={stacks} />;
