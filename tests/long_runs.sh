@@ -119,6 +119,10 @@ bench() {
         SAWT_LIBRARY=${SAWT_LIBRARY:-no} build release sawt generate_workshops
         exec node tests/bench/vote_log.mjs "${@:2}"
     fi
+    if [ "${1:-}" = sorting ]; then
+        SAWT_LIBRARY=${SAWT_LIBRARY:-no} build release sawt
+        exec node tests/bench/sorting.mjs "${@:2}"
+    fi
     if [[ ${1:-} =~ ^(audience|history|import|strategy|traffic)$ ]]; then
         SAWT_LIBRARY=${SAWT_LIBRARY:-no} build release sawt
         exec node "tests/bench/$1.mjs" "${@:2}"
