@@ -144,6 +144,10 @@ struct item {
     std::optional<option_source> based_on{};
 
     std::optional<item_role> role{};  // as recorded; role_of also covers items without one
+
+    // Without it, a workshop sets `ballots` from the meeting's rules. `params` and `entitled` are always the vote's
+    // own; each round's ballot box has the members and quorum in force.
+    bool has_own_secrecy = false;
 };
 
 struct stakeholder_group {
@@ -213,6 +217,14 @@ struct reviewed_plan {
     friend bool operator==(const reviewed_plan&, const reviewed_plan&) = default;
 };
 
+// What every decision follows unless it states otherwise, and who signs the minutes.
+struct meeting_rules {
+    std::optional<std::uint64_t> members{};
+    std::optional<rational> quorum{};
+    std::optional<secrecy> ballots{};
+    std::string chair{}, secretary{};
+};
+
 struct agenda {
     local_text title;
     std::vector<std::string> languages;
@@ -229,6 +241,7 @@ struct agenda {
     previous_ranking previous{};
     std::uint64_t head_count = 0;  // the people present, as the organiser counted them; 0 if nobody did
     reviewed_plan review_of{};
+    std::optional<meeting_rules> meeting{};
 
     bool has_group(std::string_view id) const;
 };
@@ -292,6 +305,7 @@ nlohmann::json to_json(const letterhead& paper);
 nlohmann::json to_json(const stakeholder_group& group);
 nlohmann::json to_json(const picture_ref& picture);
 nlohmann::json to_json(const branding& look);
+nlohmann::json to_json(const meeting_rules& meeting);
 nlohmann::json to_json(const previous_ranking& previous);
 nlohmann::json outdated_json(const outdated_texts& texts);
 nlohmann::json translations_json(const text_translations& texts);

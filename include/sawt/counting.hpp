@@ -101,7 +101,7 @@ struct outcome {
     std::string_view base_of = "voters";
     std::string more = "{}";
 
-    // For the verdict, and not told as keys. `above`: what a score must be more than, where a majority was declared.
+    // For the verdict, and not told as keys. `above`: the declared majority of the counted weight.
     // `circle`: among whom nobody wins, where a method knows such. `parted` has the ties that a rule parted on the way.
     std::optional<rational> above;
     std::vector<std::uint32_t> circle;

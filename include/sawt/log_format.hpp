@@ -16,6 +16,8 @@
 //   `hands`
 //      with voting cards; `ids` in the ballots of working groups
 //   8  the entry `limit`
+//      the entries `pile`, `paper` and `card_mode`
+//      `meeting` in agendas; the parameters `majority_rule` and `majority_of`
 #pragma once
 
 #include <sawt/entry.hpp>

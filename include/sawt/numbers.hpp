@@ -46,7 +46,7 @@ std::vector<decimal> to_percents(std::span<const std::optional<rational>> scores
 // What a percentage must not be confused with.
 struct percent_context {
     std::span<const rational> others{};   // the shares that it is compared with, itself included
-    std::optional<rational> threshold{};  // a share that must be exceeded
+    std::optional<rational> threshold{};  // a share that must be exceeded or reached
 };
 
 // The fewest decimals, up to 4, with which different shares look different and none seems to be on the other side of

@@ -67,7 +67,7 @@ std::string_view to_text(verdict::kind is);
 // Whether a closed round of this vote adopts anything: what its item says, else what its method usually does.
 bool decides(const item& vote);
 
-// The share of the votes that an option must exceed, if the vote declares one.
+// The share that an option must exceed or reach, if the vote declares one.
 std::optional<rational> required_majority(const item& vote);
 
 // `counted` are the ballots of `round`. While the round is open this is how it would end now.

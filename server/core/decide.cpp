@@ -5,6 +5,7 @@
 #include "server/record/plan/register_command.hpp"
 #include "server/record/state/command_table.hpp"
 #include "server/record/state/default_eligible.hpp"
+#include "server/record/state/pile_commands.hpp"
 #include "server/record/state/word_languages.hpp"
 #include "server/record/counting/reason_category.hpp"
 #include "server/record/state/command_refusal.hpp"
@@ -59,7 +60,7 @@ std::string with_ids(const workshop& state, const std::string& body, const std::
         (*what)["id"] = std::move(id);
     }
     if (auto options = what->find("options"); options != what->end() && options->is_array()) number(*options);
-    if (state.has_cards()) default_eligible_to_cards(*what);
+    default_eligible(*what, state.plan());
     default_word_languages(*what, state.plan().languages);
     return canonical(*what).value_or(body);
 }
@@ -120,6 +121,20 @@ bool names_unknown_option(const workshop& state, const item& vote, const std::st
     });
 }
 
+// The papers are shuffled, because the order in which they were typed may be the order in which they were handed in.
+decision decide_pile(const workshop& state, act command, const std::array<unsigned char, 16>& random) {
+    if (auto why = check_pile(state, command, pile_source::request)) return *std::move(why);
+    const std::string seed = to_base64url({reinterpret_cast<const char*>(random.data()), random.size()});
+    std::multimap<hash, paper_ballot> shuffled;
+    for (paper_ballot& paper : command.papers) {
+        const std::string drawn = seed + std::to_string(shuffled.size());
+        shuffled.emplace(sha256(drawn), std::move(paper));
+    }
+    command.papers.clear();
+    for (auto& [order, paper] : shuffled) command.papers.push_back(std::move(paper));
+    return event(std::move(command));
+}
+
 }  // namespace
 
 event ballot_of(const workshop& state, actor who, cast asked) {
@@ -152,15 +167,22 @@ std::optional<refusal> objection(const workshop& state, role as, bool gave_name,
     return refusal{reason::invalid_ballot, std::string(odd->reason), std::move(odd->path)};
 }
 
+bool is_allowed(const workshop& state, role sender, const act& command) {
+    if (sender != role::assistant) return sender == role::facilitator || (sender == role::stage && is_turn(command));
+    if (!properties_of(command.what).has(command_flag::for_assistant)) return false;
+    const item_state* it = state.find(command.item);
+    return command.item.empty() || (it != nullptr && disclosure::sees_item(disclosure::audience::assistant, *it));
+}
+
 decision decide(const workshop& state, const actor& who, const act_request& asked, utc_seconds now,
     const std::array<unsigned char, 16>& random) {
-    if (who.as != role::facilitator && !(who.as == role::stage && is_turn(asked.what)))
-        return refusal{reason::not_allowed, "", {}};
+    if (!is_allowed(state, who.as, asked.what)) return refusal{reason::not_allowed, "", {}};
     act done = asked.what;
     done.by = to_text(who.as);
     const item_state* it = state.find(done.item);
     const bool pins_round = properties_of(done.what).has(command_flag::pins_round);
     if (pins_round && !done.round && it != nullptr && !it->rounds.empty()) done.round = it->now().number;
+    if (done.what == deed::pile && !state.is_archived()) return decide_pile(state, std::move(done), random);
     if (it != nullptr) turn_into_project_edit(done, *it);
     if (done.what == deed::open && it != nullptr && !it->rounds.empty())
         done.sealed = it->plan.ballots == secrecy::secret && it->now().status == item_status::waiting;

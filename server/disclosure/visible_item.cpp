@@ -1,5 +1,6 @@
 #include "server/disclosure/visible_item.hpp"
 
+#include "server/record/state/meeting_rules.hpp"
 #include "server/record/state/hidden_text.hpp"
 
 #include <sawt/purpose.hpp>
@@ -144,17 +145,22 @@ std::optional<visible_round> visible_item::history_round() const {
 
 vote_settings visible_item::settings() const {
     const item& plan = item_->plan;
-    vote_settings vote{plan.method, plan.params, plan.ballots, plan.as_cards, decides(plan), item_->settled,
-        plan.shuffle, plan.live_results, plan.batch, plan.seconds, item_->ends,
-        item_->ends ? item_->close_at_zero : plan.close_at_zero, plan.chart};
+    vote_settings vote{plan.method, item_->rounds.empty() ? plan.params : params_in_round(plan, item_->now()),
+        plan.ballots, plan.as_cards, decides(plan), item_->settled, plan.shuffle, plan.live_results, plan.batch,
+        plan.seconds, item_->ends, item_->ends ? item_->close_at_zero : plan.close_at_zero, plan.chart};
     vote.in_favour = plan.in_favour;
     vote.is_implied_motion = plan.is_implied_motion;
     vote.priorities = plan.priorities;
     vote.layout = chart_layout_of(plan);
     vote.runoff_of = plan.runoff_of;
+    for (const vote_round& one : item_->rounds) vote.quorums.push_back(one.box->entitled().quorum.value_or(0));
+    if (std::adjacent_find(vote.quorums.begin(), vote.quorums.end(), std::not_equal_to<>()) == vote.quorums.end())
+        vote.quorums.clear();
     if (is_staff(who_)) {
         if (plan.based_on) vote.based_on = &*plan.based_on;
         vote.carries = plan.carries;
+        if (state_->plan().meeting) vote.own_params = &plan.params;
+        vote.has_own_secrecy = plan.has_own_secrecy;
         if (!plan.role) vote.assumed_role = role_of(*state_, *item_);
         vote.possible_roles = possible_roles(plan);
         vote.covered = &plan.covered;

@@ -25,7 +25,7 @@ struct item_content {
 // The members are those of `item` and `item_state`.
 struct vote_settings {
     const std::string& method;
-    const std::string& params;
+    std::string params;  // with the members and quorum of the current round
     secrecy ballots = secrecy::pseudonymous;
     bool as_cards = false;
     bool decides = false;
@@ -48,6 +48,12 @@ struct vote_settings {
     std::optional<item_role> assumed_role{};    // staff only; of a vote without a recorded role
     std::vector<item_role> possible_roles{};    // staff only
     std::vector<std::string> hidden_options{};  // staff only; the ids of those that others are not sent
+
+    // Staff only, if the meeting has rules: what the vote itself states.
+    const std::string* own_params = nullptr;
+    bool has_own_secrecy = false;
+
+    std::vector<rational> quorums{};  // by round, with 0 for none; empty if all rounds have the same
 };
 
 struct visible_option {

@@ -39,6 +39,7 @@ std::uint64_t count_of_group(const std::map<std::string, std::uint64_t, std::les
 // `vote` may be null.
 std::vector<group_turnout> turnout_by_group(const workshop& state, const item_state* vote, const presence& here) {
     std::vector<group_turnout> all;
+    const auto with_paper = vote == nullptr ? std::nullopt : present_with_paper(state, *vote);
     for (const stakeholder_group& group : state.plan().groups) {
         group_turnout one{group.id, count_of_group(here.by_group, group.id), state.voters_of(group.id)};
         if (vote == nullptr) {
@@ -46,6 +47,8 @@ std::vector<group_turnout> turnout_by_group(const workshop& state, const item_st
         } else if (vote->plan.ballots != secrecy::secret) {
             one.voted = count_of_group(vote->now().voted, group.id);
             one.here = *one.voted + count_of_group(here.missing_by_group, group.id);
+            if (with_paper && (vote->now().paper == paper_mode::only || *one.here > with_paper->of(group.id)))
+                one.here = with_paper->of(group.id);
         }
         all.push_back(one);
     }
@@ -92,6 +95,7 @@ workshop_heading visible_workshop::heading() const {
         heading.originals = &plan.originals;
         heading.translations = &plan.translations;
         heading.head_count = plan.head_count;
+        if (plan.meeting) heading.meeting = &*plan.meeting;
         heading.review_of = plan.review_of.code;
     }
     return heading;
@@ -132,8 +136,13 @@ visible_turnout visible_workshop::turnout(const presence& here) const {
         turnout.voted = vote->now().ballots_told();
         // Someone who left without voting is not waited for. Working groups neither come nor go.
         turnout.here = is_by_tables(vote->plan) ? vote->plan.options.size() : turnout.voted + here.missing;
+        if (const auto people = present_with_paper(*state_, *vote)) {
+            const std::uint64_t most = people->all + vote->now().hands_raised();
+            turnout.here = vote->now().paper == paper_mode::only ? most : std::min(turnout.here, most);
+        }
     }
     if (is_screen(who_)) turnout.shown_ms = here.shown_ms;
+    if (is_team(who_)) turnout.work = here.work;
     if (!is_presenter(who_)) return turnout;
     if (state_->has_cards()) turnout.cards = &state_->cards().totals();
     turnout.last_ballot_ms = here.last_ballot_ms;
@@ -183,13 +192,13 @@ std::vector<visible_question> visible_workshop::public_questions() const {
 
 std::vector<visible_question> visible_workshop::all_questions() const {
     std::vector<visible_question> all;
-    if (!is_staff(who_)) return all;
+    if (!is_team(who_)) return all;
     for (const question& one : state_->questions().all()) all.push_back({one.id, one.text, one.state, one.votes});
     return all;
 }
 
 std::optional<std::uint64_t> visible_workshop::pending_questions() const {
-    if (!is_staff(who_)) return std::nullopt;
+    if (!is_team(who_)) return std::nullopt;
     const std::vector<question>& all = state_->questions().all();
     return std::count_if(
         all.begin(), all.end(), [](const question& one) { return one.state == question_state::pending; });

@@ -32,6 +32,7 @@ struct workshop_heading {
     const text_translations* translations = nullptr;  // staff only
     std::uint64_t head_count = 0;                     // staff only
     std::string_view review_of{};                     // the join code of the plan that it reviews; staff only
+    const meeting_rules* meeting = nullptr;           // staff only
 };
 
 // The members are those of stage_state.
@@ -86,6 +87,7 @@ struct visible_turnout {
     const presence* details = nullptr;      // staff only
     std::vector<group_turnout> groups;      // staff only
     std::optional<std::uint64_t> people{};  // presenters only; the recorded attendance, if it is not `voters`
+    std::vector<work_report> work{};        // for the staff and assistants
 };
 
 // Never with its author.

@@ -1,5 +1,6 @@
 #include "server/formats/round_file.hpp"
 
+#include "server/record/state/meeting_rules.hpp"
 #include "server/formats/reading.hpp"
 
 #include <algorithm>
@@ -110,7 +111,7 @@ private:
     // Defaults are written out, since those of a format may differ.
     void describe_rule(election& made) const {
         made.method = vote_.method;
-        json in_force = parameters_in_force(vote_);
+        json in_force = parameters_in_force(vote_in_round(vote_, round_));
         if (const auto eligible = round_.box->entitled().eligible) in_force["eligible"] = *eligible;
         for (const auto& [name, value] : in_force.items()) {
             const bool is_turnout = name == "eligible" || name == "quorum";

@@ -57,7 +57,7 @@ json whole_agenda(json file) {
     file.emplace("letterhead", json::object());
     file.emplace("sample", false);
     if (file.value("branding", json::object()).empty()) file.erase("branding");
-    for (const char* member : {"outdated", "originals"})
+    for (const char* member : {"outdated", "originals", "meeting"})
         if (file.value(member, json::object()).empty()) file.erase(member);
     if (file["settings"].value("admission", "") == "open") file["settings"].erase("admission");
     if (!file["settings"].value("self_paced", false)) file["settings"].erase("self_paced");
@@ -69,6 +69,7 @@ std::string agenda_replacement(json file, const agenda& current) {
     if (!current.look.empty()) file.emplace("branding", json::object());
     if (!current.outdated.empty()) file.emplace("outdated", json::object());
     if (!current.originals.empty()) file.emplace("originals", json::object());
+    if (current.meeting) file.emplace("meeting", json::object());
     if (current.rules.cards) file["settings"].emplace("admission", "open");
     if (current.rules.self_paced) file["settings"].emplace("self_paced", false);
     return canonical(file).value();

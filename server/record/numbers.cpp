@@ -26,11 +26,11 @@ decimal rounded(const rational& value, unsigned places) {
     return shown;
 }
 
-// A share in per cent, rounded. One that equals the threshold does not exceed it, so it is rounded down.
-rational percent_label(const rational& share, unsigned places, const std::optional<rational>& threshold) {
+// A share in per cent, rounded.
+rational percent_label(const rational& share, unsigned places) {
     whole_number unit = 1;
     for (unsigned i = 0; i < places; ++i) unit *= 10;
-    const rational scaled = abs(share) * 100 * unit + (share == threshold ? rational(0) : rational(1, 2));
+    const rational scaled = abs(share) * 100 * unit + rational(1, 2);
     const whole_number steps = numerator(scaled) / denominator(scaled);
     return {share < 0 ? whole_number(-steps) : steps, unit};
 }
@@ -74,9 +74,10 @@ unsigned percent_decimals(const percent_context& context) {
     const auto is_clear = [&](unsigned places) {
         std::set<rational> labels;
         for (const rational& share : shares) {
-            const rational label = percent_label(share, places, context.threshold) / 100;
+            const rational label = percent_label(share, places) / 100;
             const auto& limit = context.threshold;
             if (limit && share != *limit && (label == *limit || (label > *limit) != (share > *limit))) return false;
+            if (share == limit && label != share && places == 0) return false;  // two thirds are 66.7%
             labels.insert(label);
         }
         return labels.size() == shares.size();
@@ -89,7 +90,7 @@ unsigned percent_decimals(const percent_context& context) {
 decimal to_percent(const rational& share, const percent_context& context) {
     const rational percent = share * 100;
     for (unsigned places = percent_decimals(context); places < places_max; ++places) {
-        decimal shown = rounded(percent_label(share, places, context.threshold), places);
+        decimal shown = rounded(percent_label(share, places), places);
         const bool is_landmark =
             shown.part.empty() && (shown.whole == "0" || shown.whole == "50" || shown.whole == "100");
         if (!is_landmark || percent == 0 || percent == 50 || percent == 100) return shown;
@@ -106,7 +107,7 @@ std::vector<decimal> to_percents(
     bool is_honest = true;
     for (const auto& score : scores) {
         const rational& share = shares.emplace_back(base > 0 && score ? rational(*score / base) : rational());
-        const rational label = percent_label(share, 0, threshold);
+        const rational label = percent_label(share, 0);
         total += share;
         sum += label;
         is_honest = is_honest && (label != 0 || share == 0) && (label != 100 || share == 1);
@@ -115,7 +116,7 @@ std::vector<decimal> to_percents(
     const unsigned places = std::max(least, percent_decimals({shares, threshold}));
     std::vector<decimal> shown;
     for (const rational& share : shares) {
-        shown.push_back(rounded(percent_label(share, places, threshold), places));
+        shown.push_back(rounded(percent_label(share, places), places));
         shown.back().part.resize(places, '0');
     }
     return shown;

@@ -30,6 +30,7 @@ const workshop = {
   languages: ['ar', 'en'],
   groups: [{ id: 'makers', name: text('Makers'), weight: '3/2' }],
   settings: { digits: 'arab', group_limit: 3, group_required: false, long_code: true, admission: 'cards' },
+  meeting: { members: 40, quorum: '1/3', secrecy: 'named' },
   branding: { accent: '#104080', logos: [image] },
   letterhead: {
     host: text('Host'),

@@ -16,6 +16,7 @@ add_executable(unit_tests
   group_results_test.cpp
   irv_test.cpp
   majority_judgment_test.cpp
+  majority_rule_test.cpp
   merkle_test.cpp
   numbers_test.cpp
   pairwise_comparison_test.cpp

@@ -40,7 +40,7 @@ TEST_CASE("a percentage is not rounded across a majority, or into a tie") {
     CHECK(rounded_shares({120, 80}, two_thirds) == "60 40");
     CHECK(rounded_shares({133, 67}, two_thirds) == "66.5 33.5");
     CHECK(rounded_shares({1333, 667}, two_thirds) == "66.65 33.35");
-    CHECK(rounded_shares({2, 1}, two_thirds) == "66.6 33.3");
+    CHECK(rounded_shares({2, 1}, two_thirds) == "66.7 33.3");
     CHECK(rounded_shares({301, 99}, sawt::rational(3, 4)) == "75.3 24.8");
     CHECK(rounded_shares({251, 249}) == "50.2 49.8");
     CHECK(rounded_shares({10001, 10000}) == "50.002 49.998");

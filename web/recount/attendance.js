@@ -1,6 +1,6 @@
 // Who could vote in a round, in all and by group. The group of those who have none is ''.
 
-import { ballotsOf, distinctBallots, eligibleOf, handsOf, total } from './round.js';
+import { ballotsOf, distinctBallots, eligibleOf, handsOf, rulesIn, total } from './round.js';
 
 /** @typedef {import('./replay.js').Context} Context */
 /** @typedef {import('./replay.js').Item} Item */
@@ -68,9 +68,9 @@ export function attendanceAtClose(context, round, logged) {
 /** Who is counted as able to vote. @param {Context} context @param {Item} item @param {Round} round */
 export function turnoutBasis(context, item, round) {
   if (item.method === 'sheets') return 'working-groups';
-  if (typeof item.params.eligible === 'number') return 'eligible';
+  if (typeof rulesIn(item, round).eligible === 'number') return 'eligible';
   if (context.has_cards) return 'cards';
-  return context.is_survey || item.params.eligible === 'cards' || !round.attendance ? 'joined' : 'present';
+  return context.is_survey || rulesIn(item, round).eligible === 'cards' || !round.attendance ? 'joined' : 'present';
 }
 
 /** @param {Context} context @param {Item} item @param {Round} round @returns {Attendance} */
@@ -85,5 +85,8 @@ export function attendanceOf(context, item, round) {
   for (const voter of late) addTo(groups, round.ballots.get(voter)?.group ?? '', -1);
   addTo(groups, '', hands);
   if (eligible === undefined) return { all: present.all - late.length + hands, groups };
-  return { all: typeof item.params.eligible === 'number' ? eligible : Math.max(eligible, ballotsOf(round)), groups };
+  return {
+    all: typeof rulesIn(item, round).eligible === 'number' ? eligible : Math.max(eligible, ballotsOf(round)),
+    groups,
+  };
 }

@@ -1,6 +1,6 @@
 // Voting cards in the recount: who holds which, and how many people are entitled to vote in a round. Pure.
 
-import { ballotsOf } from './round.js';
+import { ballotsOf, papersOf, rulesIn } from './round.js';
 import { votersOf } from './sealed.js';
 
 const CARDS_MAX = 2000;
@@ -8,7 +8,7 @@ const GENERATIONS_MAX = 20;
 
 /** @typedef {import('./replay.js').Context} Context */
 /** @typedef {import('./replay.js').Item} Item */
-/** @typedef {{group: string, generation: number, revoked: boolean, holder: string, was_claimed: boolean}} Card `holder` is '' for nobody */
+/** @typedef {{group: string, generation: number, revoked: boolean, holder: string, was_claimed: boolean, is_on_paper?: boolean, mode_changed?: number}} Card `holder` is '' for nobody */
 /** @typedef {{all: Card[], held: Map<string, Card>, claimed: number}} Cards `claimed` counts those that were ever claimed */
 
 /** @returns {Cards} */
@@ -16,7 +16,7 @@ export const noCards = () => ({ all: [], held: new Map(), claimed: 0 });
 
 /** Every card is unclaimed again. @param {Cards} cards */
 export function releaseCards(cards) {
-  for (const card of cards.all) Object.assign(card, { holder: '', was_claimed: false });
+  for (const card of cards.all) Object.assign(card, { holder: '', was_claimed: false, is_on_paper: false });
   cards.held.clear();
   cards.claimed = 0;
 }
@@ -29,9 +29,11 @@ const validCards = ({ all }) => all.filter((card) => !card.revoked).length;
  * @param {Context} context @param {Item} item
  */
 export function updateEligible(context, item) {
-  const { eligible } = item.params,
-    round = item.rounds[item.rounds.length - 1];
-  round.cards_present = context.cards.claimed;
+  const round = item.rounds[item.rounds.length - 1],
+    { eligible } = rulesIn(item, round);
+  round.cards_present =
+    context.cards.claimed +
+    context.cards.all.filter((card) => card.is_on_paper && !card.revoked && !card.was_claimed).length;
   if (typeof eligible === 'number' || item.method === 'sheets' || !(context.has_cards || eligible === 'cards')) return;
   const entitled = context.has_cards ? validCards(context.cards) : context.participants.size;
   round.eligible = Math.max(entitled, ballotsOf(round), 1);
@@ -104,6 +106,9 @@ export function joinWithCard(cards, entry, group_fits) {
  * @returns {boolean} whether this voter would be one more than there are claimed cards
  */
 export function exceedsCards(context, item, voter) {
-  const voters = votersOf(item.rounds[item.rounds.length - 1]);
-  return context.has_cards && item.method !== 'sheets' && !voters.has(voter) && voters.size >= context.cards.claimed;
+  const round = item.rounds[item.rounds.length - 1],
+    voters = votersOf(round);
+  if (!context.has_cards || item.method === 'sheets' || voters.has(voter)) return false;
+  const papers = papersOf(round);
+  return voters.size - papers >= context.cards.claimed || (papers > 0 && voters.size >= validCards(context.cards));
 }

@@ -48,12 +48,14 @@ function adoptedMessage({ form, unit, ids, score }, { options = [], needed, open
 }
 
 /** @param {Item} item @param {Outcomes} outcomes @param {Decision} decision @returns {Message[]} */
-function decisionMessages({ approving, role }, outcomes, decision) {
+function decisionMessages({ approving, role, params }, outcomes, decision) {
   const { is, options, open, places, best, of, needed } = decision;
   if (approving && (is === 'adopted' || is === 'rejected')) {
     const against = outcomes.ids.filter((id) => id !== approving).map(outcomes.score)[0],
       votes = { n: outcomes.score(approving), against };
     if (options?.includes(approving)) return [say('motion_approved'), say('motion_votes', votes)];
+    if ((params.majority_of ?? 'cast') !== 'cast')
+      return [say('motion_rejected'), say(`motion_short_${params.majority_of}`, { ...votes, needed, of })];
     return [say('motion_rejected'), needed ? say('motion_short', { ...votes, needed }) : say('motion_votes', votes)];
   }
   switch (is) {

@@ -5,7 +5,7 @@ import { attendanceOf, turnoutBasis } from './attendance.js';
 import { officialRound } from './commands.js';
 import { mistypedIn } from './limits.js';
 import { exact } from './numbers.js';
-import { ballotsOf, handsOf, keptBallots } from './round.js';
+import { ballotsOf, handsOf, keptBallots, papersOf, rulesIn, spoiledIn } from './round.js';
 import { replacementsIn } from './wordings.js';
 
 /** @typedef {import('./replay.js').Context} Context */
@@ -43,7 +43,8 @@ function* turnoutNotices(context, item, round) {
   if (basis === 'eligible' && ballots > voters) yield notice('too-many-ballots', { a: ballots, b: voters });
   if (context.has_cards && hands > 0 && ballots > cards_present)
     yield notice('more-than-cards', { a: ballots, b: cards_present });
-  if (round.had_cards_changed && item.params.quorum !== undefined && basis === 'cards') yield notice('cards-changed');
+  if (round.had_cards_changed && rulesIn(item, round).quorum !== undefined && basis === 'cards')
+    yield notice('cards-changed');
 }
 
 /** @param {Context} context @param {Item} item @param {Round} round @returns {Generator<Notice>} */
@@ -73,6 +74,9 @@ function* allNotices(context, item, round) {
   if (!is_closed && isWeighted(item)) yield notice('weighted', { say: 'notice_weighted_open' });
   if (official && official !== round) yield notice('unofficial', { n: official.round });
   if (is_closed && round.cut_off) yield notice('cut-off', { n: round.cut_off });
+  if (!is_closed && round.paper === 'only') yield notice('paper-only');
+  if (is_closed && papersOf(round) > 0) yield notice('paper', { n: papersOf(round) });
+  if (is_closed && spoiledIn(item, round) > 0) yield notice('spoiled', { n: spoiledIn(item, round) });
   if (keptBallots(round) === 0) return;
   if (is_closed) yield* turnoutNotices(context, item, round);
   yield* wordingNotices(context, item, round);

@@ -10,11 +10,13 @@
  * @property {boolean} group_required
  * @property {boolean} has_cards only holders of voting cards may vote
  * @property {boolean} is_survey
+ * @property {number} [head_count]
+ * @property {import('../shared/wire.js').Meeting} [meeting]
  * @property {number} limit smallest group that is told on its own
  */
 
 /** @param {any} agenda whole, or the members that are other now @param {Head} [before] @returns {Head} */
-export function headOf({ groups, settings, languages }, before) {
+export function headOf({ groups, settings, languages, meeting, head_count }, before) {
   /** @type {{id: string, name: T, weight?: string}[]} */
   const all = groups ?? [];
   const of_groups = {
@@ -29,6 +31,8 @@ export function headOf({ groups, settings, languages }, before) {
   };
   return {
     languages: languages ?? before?.languages ?? [],
+    meeting: meeting ?? before?.meeting,
+    head_count: head_count ?? before?.head_count,
     ...of_groups,
     ...of_settings,
     ...(before && !groups ? { groups: before.groups, weights: before.weights } : {}),
@@ -48,14 +52,17 @@ export function headFault(old, next, items, settled, fresh) {
   if (next.has_cards !== old.has_cards && (old.participants.size + old.cards.all.length > 0 || voted)) return true;
   if (old.cards.all.some(({ group }) => group !== '' && !next.groups.has(group))) return true;
   if (next.is_survey !== old.is_survey && (old.participants.size > 0 || old.has_opened)) return true;
+  const weigh = Object.keys(next.weights).length > 0;
+  if (weigh && next.meeting?.secrecy === 'secret') return true;
   if (fresh) return old.participants.size > 0 || voted || rounds.some(({ status }) => status === 'open');
   // Someone who lost their card, and a ballot that is excluded, no longer count for a group.
   const members = [...old.participants].filter(([id]) => !old.has_cards || old.cards.held.has(id)),
     counted = rounds.flatMap(({ ballots, excluded }) => [...ballots].filter(([voter]) => !excluded.has(voter))),
     chosen = new Set([...members, ...counted].map(([, { group }]) => group));
   if ([...old.groups].some(([id, name]) => chosen.has(id) && !keepsWords(next.groups.get(id), name))) return true;
-  const weigh = Object.keys(next.weights).length > 0;
-  return weigh && items.some(({ id, secrecy, own }) => secrecy === 'secret' && !settled.has(id) && !own.group_weights);
+  return (
+    weigh && items.some(({ id, agenda, own }) => agenda.secrecy === 'secret' && !settled.has(id) && !own.group_weights)
+  );
 }
 
 /** @param {T | undefined} now @param {T} before */

@@ -1,6 +1,6 @@
 // How many people a vote's turnout is measured against, where that does not depend on who is present. Pure.
 
-import { compare, shares } from './numbers.js';
+import { compare, rational, shares } from './numbers.js';
 import { isByTables } from './projects.js';
 import { tallyOf } from './store.js';
 
@@ -18,9 +18,28 @@ export function electorateOf(state, item) {
   return eligible === 'cards' ? room.voters : null;
 }
 
-/** In per cent, never rounded across the vote's quorum. @param {import('./wire.js').Item} item @param {number} ballots @param {number} voters */
-export function turnoutShare({ params }, ballots, voters) {
-  const quorum = /** @type {import('./wire.js').Wire | undefined} */ (params?.quorum ?? undefined),
+/** @param {import('./wire.js').Item} item @param {number} [round] @returns {import('./wire.js').Wire | undefined} */
+export function quorumIn({ params, quorums }, round = 0) {
+  const quorum = quorums?.[round - 1] ?? /** @type {import('./wire.js').Wire} */ (params?.quorum ?? 0);
+  return compare(quorum, 0) > 0 ? quorum : undefined;
+}
+
+/** The fewest of `total` people who reach a share, or exceed it. @param {import('./wire.js').Wire} share @param {number} total */
+export function peopleNeeded(share, total, must_exceed = false) {
+  const { n, d } = rational(share);
+  return Number((n * BigInt(total) + (must_exceed ? d : d - 1n)) / d);
+}
+
+/** The ballots that the current round needs. @param {import('./store.js').State} state @param {import('./wire.js').Item} item */
+export function quorumCount(state, item) {
+  const quorum = quorumIn(item),
+    of = quorum && electorateOf(state, item);
+  return quorum && of ? { needed: peopleNeeded(quorum, of), of } : null;
+}
+
+/** In per cent, never rounded across the round's quorum. @param {import('./wire.js').Item} item @param {number} ballots @param {number} voters @param {number} [round] */
+export function turnoutShare(item, ballots, voters, round) {
+  const quorum = quorumIn(item, round),
     is_exact = quorum !== undefined && compare(`${ballots}/${voters}`, quorum) === 0;
   return shares([ballots], voters, is_exact ? undefined : quorum)[0];
 }

@@ -64,7 +64,7 @@ export function decimal(wire, places = 2) {
  * Percentages of `base`, all with the same number of decimals: none, or one where whole numbers would mislead, that is where the
  * scores make up the whole base and the rounded ones do not add up to 100, or where something would show as 0 or 100 that is not.
  * They have more, up to 4, where different scores would look the same or one would seem to be on the other side of the threshold.
- * @param {Wire[]} scores @param {Wire} base @param {Wire} [threshold] a share that must be exceeded
+ * @param {Wire[]} scores @param {Wire} base @param {Wire} [threshold] a share that must be exceeded or reached
  * @returns {string[]} in Western digits, without the sign; all "0" for an empty base
  */
 export function shares(scores, base, threshold) {
@@ -74,16 +74,13 @@ export function shares(scores, base, threshold) {
     limit = threshold === undefined ? undefined : rational(threshold);
   /** @param {{n: bigint, d: bigint}} percent @returns {number} -1 below the threshold, 1 above it */
   const sideOf = ({ n, d }) => (limit ? Math.sign(Number(n * limit.d - 100n * limit.n * d)) : 1);
-  /** A share that equals the threshold does not exceed it, so it is rounded down. @param {number} places */
-  const labelsWith = (places) =>
-    exact.map(({ n, d }) => {
-      const unit = 10n ** BigInt(places);
-      return fixed(sideOf({ n, d }) === 0 ? { n: (n * unit) / d, d: unit } : { n, d }, places);
-    });
+  const labelsWith = (/** @type {number} */ places) => exact.map((share) => fixed(share, places));
   /** @param {string[]} labels */
   const isClear = (labels) =>
     new Set(labels).size === new Set(exact.map((share) => fixed(share, 24))).size &&
-    exact.every((share, i) => sideOf(share) === 0 || sideOf(rational(labels[i])) === sideOf(share));
+    exact.every(
+      (share, i) => (sideOf(share) === 0 && labels[i].includes('.')) || sideOf(rational(labels[i])) === sideOf(share),
+    );
   let places = 0;
   while (places < 4 && !isClear(labelsWith(places))) places += 1;
   const rounded = labelsWith(0);

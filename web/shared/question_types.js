@@ -45,7 +45,7 @@ export const METHODS = {
   pairwise_comparison: method('pairs', 'sums', 'wins', 'model prior'),
   pb_greedy: method('budget', 'budget', 'votes', `${BUDGET} by skip`),
   pb_mes: method('budget', 'budget', 'votes', `${BUDGET} utility completion increment integral exhaustive`),
-  plurality: method('choice', 'sums', 'votes', 'majority', shares),
+  plurality: method('choice', 'sums', 'votes', 'majority majority_rule majority_of', shares),
   priority_matrix: method('matrix', 'matrix', 'total', 'axes rank_by', poll),
   qa_upvotes: method('approval', 'sums', 'votes', '', { ...shares, ...poll }),
   quadratic: method('points', 'sums', 'net_votes', 'credits negative'),

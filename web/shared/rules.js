@@ -12,12 +12,16 @@ import { withCurrency } from './money.js';
 /** @type {Record<string, string>} shares that a language has a word for */
 const MAJORITIES = { '1/2': 'rule_half', '2/3': 'rule_two_thirds' };
 
+/** @param {I18n} i18n @param {Params} params */
+function majorityText(i18n, { majority = '', majority_rule, majority_of }) {
+  const key = majority_rule === 'at_least' ? 'rule_at_least' : (MAJORITIES[majority] ?? 'rule_majority'),
+    rule = i18n.t(key, { share: majority });
+  return (majority_of ?? 'cast') === 'cast' ? rule : i18n.t(`rule_of_${majority_of}`, { rule });
+}
+
 /** @type {Record<string, (i18n: I18n, params: Params) => Parts>} */
 const BALLOTS = {
-  choice: (i18n, { majority }) => [
-    i18n.t('rule_plurality'),
-    majority && i18n.t(MAJORITIES[majority] ?? 'rule_majority', { share: majority }),
-  ],
+  choice: (i18n, params) => [i18n.t('rule_plurality'), params.majority && majorityText(i18n, params)],
   approval: (i18n, { min, max }) => [
     max ? i18n.t('rule_max', { n: max }) : i18n.t('rule_any'),
     min && i18n.t('rule_min', { n: min }),

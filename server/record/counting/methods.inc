@@ -20,7 +20,7 @@ SAWT_METHOD(number, number, histogram, "answers", false, false, " min max decima
 SAWT_METHOD(pairwise_comparison, pairs, sums, "wins", false, true, " model prior ", "", R"({})")
 SAWT_METHOD(pb_greedy, budget, budget, "votes", false, true, " budget costs money by skip ", " seats ", R"({"tie_break": "order"})")
 SAWT_METHOD(pb_mes, budget, budget, "votes", false, true, " budget costs money utility completion increment integral exhaustive ", " seats ", R"({"tie_break": "order"})")
-SAWT_METHOD(plurality, choice, sums, "votes", true, true, " majority ", "", R"({})")
+SAWT_METHOD(plurality, choice, sums, "votes", true, true, " majority majority_rule majority_of ", "", R"({})")
 SAWT_METHOD(priority_matrix, matrix, matrix, "total", false, false, " axes rank_by ", "", R"({"rank_by": "sum"})")
 SAWT_METHOD(qa_upvotes, approval, sums, "votes", true, false, " ", "", R"({})")
 SAWT_METHOD(quadratic, points, sums, "net_votes", false, true, " credits negative ", "", R"({})")

@@ -1,5 +1,6 @@
 // Plurality (first past the post): each ballot gives its weight to one option, and the options with most weight win.
 #include "additive.hpp"
+#include "majority_rule.hpp"
 #include "methods.hpp"
 
 namespace sawt {
@@ -10,7 +11,7 @@ using nlohmann::json;
 
 class plurality final : public additive_rule {
 public:
-    explicit plurality(const rule_spec& spec) : additive_rule(spec), majority_(params(spec.params).share("majority")) {}
+    explicit plurality(const rule_spec& spec) : additive_rule(spec), majority_(read_majority(spec.params)) {}
 
     reading read(const json& ballot) const override {
         if (!ballot.is_object()) return invalid_ballot(reasons::wrong_shape);
@@ -23,19 +24,17 @@ public:
     }
 
 private:
-    // `passed`: more than the majority of the counted weight. Reaching it exactly is not enough; abstentions are not in
-    // the base.
+    // `passed`: those with the majority of the counted weight. Only the verdict knows the other bases.
     void complete(outcome& result) const override {
-        if (!majority_) return;
-        const rational needed = *majority_ * result.base;
-        result.above = needed;
+        if (!majority_.share || majority_.base != majority_base::cast) return;
+        result.above = majority_.limit(result.base);
         auto passed = json::array();
         for (std::uint32_t option = 0; option < paper().size(); ++option)
-            if (*result.scores[option] > needed) passed.push_back(paper().id(option));
+            if (majority_.passes(*result.scores[option], result.base)) passed.push_back(paper().id(option));
         result.more = json{{"passed", std::move(passed)}}.dump();
     }
 
-    std::optional<rational> majority_;
+    majority_rule majority_;
 };
 
 }  // namespace

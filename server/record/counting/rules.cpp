@@ -154,6 +154,7 @@ nlohmann::json parameters_in_force(std::string_view of_method, const nlohmann::j
         if (!takes_parameter(of_method, name)) return;
         const std::string key(name);
         const json* value = from.find(name);
+        if (value == nullptr && name.starts_with("majority_")) return;  // older releases must read exported files
         in_force[key] = value ? *value : own.contains(key) ? own[key] : for_all.value(key, json());
     };
     for_each_word(common_params, tell);

@@ -2,6 +2,7 @@
 // words.
 #include "telling.hpp"
 
+#include "server/record/results/majority_total.hpp"
 #include "server/record/results/shares.hpp"
 
 #include <sawt/reasons.hpp>
@@ -42,15 +43,26 @@ sentence more_than(const rational& share) {
     return {say::more_than_fraction, {{"p", rational(numerator(share))}, {"q", rational(denominator(share))}}};
 }
 
+sentence at_least_share(const rational& share) {
+    if (share == rational(1, 2)) return {say::at_least_half};
+    if (share == rational(2, 3)) return {say::at_least_two_thirds};
+    if (share == rational(3, 4)) return {say::at_least_three_quarters};
+    return {say::at_least_fraction, {{"p", rational(numerator(share))}, {"q", rational(denominator(share))}}};
+}
+
 void tell_majority(const facts& f, telling& t) {
-    const auto majority = f.number("majority");
-    if (!majority) return;
-    const sentence rule{say::majority_needed, {{"part", enumeration{enumeration::joint::all, {more_than(*majority)}}}}};
+    const majority_rule required = majority_in(f.what().params);
+    if (!required.share) return;
+    const rational total = majority_total(required.base, f.cast(), f.result().entitled.value_or(f.what().entitled));
+    const sentence share = required.is_inclusive ? at_least_share(*required.share) : more_than(*required.share);
+    const argument part{"part", enumeration{enumeration::joint::all, {share}}}, people{"n", total};
+    const say of_people = required.base == majority_base::present ? say::majority_of_present : say::majority_of_members;
+    const sentence rule = required.base == majority_base::cast ? sentence{say::majority_needed, {part}}
+                                                               : sentence{of_people, {part, people}};
     t.how.push_back(rule);
     // Coming first is not what decided a vote whose majority was missed.
     const auto& winners = f.total().winners;
-    if (!winners.empty() && f.score(winners.front()).value_or(0) <= *majority * f.total().base)
-        t.decided.push_back(rule);
+    if (!winners.empty() && !required.passes(f.score(winners.front()).value_or(0), total)) t.decided.push_back(rule);
 }
 
 void tell_approval_rule(const facts& f, telling& t) {

@@ -53,7 +53,7 @@ void tell_weights(const facts& f, telling& t) {
 }
 
 void tell_quorum(const facts& f, telling& t) {
-    electorate entitled = f.what().entitled;
+    electorate entitled = f.result().entitled.value_or(f.what().entitled);
     if (f.result().eligible) entitled.eligible = f.result().eligible;
     if (!entitled.eligible || *entitled.eligible == 0) return;
     const rational eligible(*entitled.eligible), cast(f.cast().ballots);
@@ -95,10 +95,10 @@ void tell_turnout(const facts& f, telling& t) {
     tell_weights(f, t);
     const turnout& cast = f.cast();
     const argument of{"of", rational(cast.ballots)};
-    const rational blank(cast.empty), invalid(cast.invalid);
-    if (cast.empty > 0 && cast.invalid > 0)
+    const rational blank(cast.empty - cast.spoiled), invalid(cast.invalid);
+    if (blank > 0 && cast.invalid > 0)
         t.decided.push_back({say::blank_and_invalid, {of, {"n", blank}, {"m", invalid}}});
-    else if (cast.empty > 0)
+    else if (blank > 0)
         t.decided.push_back({say::blank, {of, {"n", blank}}});
     else if (cast.invalid > 0)
         t.decided.push_back({say::invalid, {of, {"n", invalid}}});

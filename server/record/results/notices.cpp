@@ -93,6 +93,7 @@ public:
             add(kinds::unofficial, {{"n", std::uint64_t{official->number}}});
         if (is_closed() && round_.could_vote && round_.could_vote->cut_off > 0)
             add(kinds::cut_off, {{"n", round_.could_vote->cut_off}});
+        add_paper();
         if (!round_.has_ballots()) return std::move(list_);
         if (is_closed()) add_turnout();
         add_wordings();
@@ -138,6 +139,14 @@ private:
                 add(kinds::annulled_option, {{"a", one.text}, {"b", why->second}}, one.id);
     }
 
+    void add_paper() {
+        if (round_.paper == paper_mode::only && !is_closed()) add(kinds::paper_only);
+        if (round_.papers == 0 || (!is_closed() && reader_ != notice_audience::documents)) return;
+        add(kinds::paper, {{"n", round_.papers}});
+        if (const std::uint64_t spoiled = round_.box->cast().spoiled; spoiled > 0)
+            add(kinds::spoiled, {{"n", spoiled}});
+    }
+
     void add_turnout() {
         if (round_.mistyped() > 0) add(kinds::typing_errors, {{"n", round_.mistyped()}});
         const round_turnout cast = turnout_of(state_, it_, round_);
@@ -147,7 +156,7 @@ private:
             add(kinds::too_many_ballots, {{"a", cast.ballots}, {"b", cast.voters}});
         if (state_.has_cards() && cast.by_channel.hands > 0 && cast.ballots > round_.cards_present)
             add(kinds::more_than_cards, {{"a", cast.ballots}, {"b", round_.cards_present}});
-        if (round_.had_cards_changed && vote_.entitled.quorum && cast.basis == turnout_basis::cards)
+        if (round_.had_cards_changed && round_.box->entitled().quorum && cast.basis == turnout_basis::cards)
             add(kinds::cards_changed);
     }
 
@@ -207,6 +216,7 @@ private:
         for (const vote_round& other : it_.rounds) {
             if (&other == &round_ || !other.has_ballots() || other.status != item_status::closed) continue;
             is_repeated = true;
+            if (round_.paper == paper_mode::only && !other.annulled.empty()) continue;  // it was cut short
             const auto adopted = count_of(other).decided.options;
             differs = differs ||
                 !std::is_permutation(adopted.begin(), adopted.end(), decided.options.begin(), decided.options.end());

@@ -1,5 +1,7 @@
 #include <sawt/participation.hpp>
 
+#include "server/record/state/project_editing.hpp"
+
 #include <algorithm>
 #include <array>
 
@@ -9,12 +11,49 @@ namespace {
 
 using group_sizes = std::map<std::string, std::uint64_t, std::less<>>;
 
+// In such a round the tablet stands in for the phones, so its users may have been counted already.
+bool replaces_phones(const vote_round& round, std::uint64_t on_phones) {
+    return round.paper == paper_mode::only ||
+        (on_phones > 0 && !round.on_tablet.empty() && round.by_channel().phone == 0);
+}
+
+// Raises the attendance to `people`, first in the groups that have more ballots than members.
+void raise_attendance(workshop_attendance& all, std::uint64_t people, const group_sizes& voted) {
+    if (people <= all.recorded) return;
+    std::uint64_t missing = people - all.recorded;
+    for (const auto& [group, ballots] : voted) {
+        std::uint64_t& members = all.by_group[group];
+        const std::uint64_t added = std::min(missing, ballots - std::min(ballots, members));
+        members += added;
+        missing -= added;
+    }
+    all.by_group[""] += missing;
+    all.recorded = people;
+}
+
+// A paper names nobody, so only a round with more ballots than there are people shows that more took part.
+void add_paper_voters(const workshop& state, std::uint64_t on_phones, workshop_attendance& all) {
+    for (const auto& it : state.items())
+        for (const vote_round& round : it->rounds) {
+            const bool has_paper = round.papers > 0 || round.paper == paper_mode::only;
+            if (is_by_tables(it->plan) || (has_paper && !round.annulled.empty())) continue;
+            if (!has_paper && (state.has_cards() || !replaces_phones(round, on_phones))) continue;
+            const channels by = round.by_channel();
+            // Whoever wrote ideas on a phone before the change to paper may have written more since.
+            const std::uint64_t people = by.paper + by.tablet + (round.paper == paper_mode::only ? 0 : by.phone);
+            if (has_paper && people > all.recorded && !state.has_cards())
+                all.basis = attendance_basis::devices_and_paper;
+            raise_attendance(all, people, round.voted);
+        }
+}
+
 // The tablet gives each use a new identity, so only the ballots of one round are known to be of different people.
-group_sizes busiest_tablet_use(const workshop& state) {
+group_sizes busiest_tablet_use(const workshop& state, std::uint64_t on_phones) {
     group_sizes most;
     for (const auto& it : state.items()) {
         if (is_by_tables(it->plan) || it->plan.ballots == secrecy::secret) continue;
         for (const vote_round& round : it->rounds) {
+            if (replaces_phones(round, on_phones)) continue;
             group_sizes in_round;
             for (const std::string& voter : round.on_tablet)
                 if (const auto kept = round.ballots.find(voter)) ++in_round[std::string(kept->group)];
@@ -26,10 +65,10 @@ group_sizes busiest_tablet_use(const workshop& state) {
 
 turnout_basis basis_of_turnout(const workshop& state, const item_state& vote, const vote_round& round) {
     if (is_by_tables(vote.plan)) return turnout_basis::working_groups;
-    if (vote.plan.entitled.eligible) return turnout_basis::eligible;
+    if (round.box->entitled().fixed_number()) return turnout_basis::eligible;
     if (state.has_cards()) return turnout_basis::cards;
     const bool counts_all_who_joined =
-        state.plan().rules.self_paced || vote.plan.entitled.follows_cards || !round.could_vote;
+        state.plan().rules.self_paced || round.box->entitled().follows_cards || !round.could_vote;
     return counts_all_who_joined ? turnout_basis::joined : turnout_basis::present;
 }
 
@@ -47,16 +86,21 @@ workshop_attendance attendance_of(const workshop& state) {
             all.by_group[group] -= uses;
             on_phones -= uses;
         }
-        for (const auto& [group, people] : busiest_tablet_use(state)) all.by_group[group] += people;
+        for (const auto& [group, people] : busiest_tablet_use(state, on_phones)) all.by_group[group] += people;
     }
+    for (const voting_card& card : state.cards().all())
+        if (state.has_cards() && card.is_on_paper && !card.is_revoked && card.holder.empty())
+            ++all.by_group[card.group];
     for (const auto& [group, people] : all.by_group) all.recorded += people;
+    add_paper_voters(state, on_phones, all);
 
     // Secret ballots and raised hands have no group.
     std::uint64_t least = all.recorded, with_hands = 0;
     for (const auto& it : state.items())
         for (const vote_round& round : it->rounds) {
             if (state.has_cards() || is_by_tables(it->plan)) continue;
-            const bool adds_tablet = !state.plan().rules.self_paced;
+            if (round.hands.empty() && (round.papers > 0 || round.paper == paper_mode::only)) continue;
+            const bool adds_tablet = !state.plan().rules.self_paced && !replaces_phones(round, on_phones);
             least = std::max<std::uint64_t>(least, on_phones + (adds_tablet ? round.on_tablet.size() : 0));
             std::uint64_t& most = round.hands.empty() ? least : with_hands;
             most = std::max(most, round.ballots_told());
@@ -72,9 +116,29 @@ workshop_attendance attendance_of(const workshop& state) {
     return all;
 }
 
+std::optional<attendance> present_with_paper(const workshop& state, const item_state& vote) {
+    const vote_round& round = vote.now();
+    if (is_by_tables(vote.plan) || (round.papers == 0 && round.paper != paper_mode::only)) return std::nullopt;
+    const workshop_attendance recorded = attendance_of(state);
+    // The ballots come first, because a paper may name another group than its voter chose on a phone.
+    workshop_attendance here{.recorded = round.ballots_told() - round.hands_raised(), .by_group = round.voted};
+    raise_attendance(here, recorded.recorded - std::min(recorded.recorded, round.hands_raised()), recorded.by_group);
+    std::erase_if(here.by_group, [](const auto& one) { return one.second == 0; });
+    if (state.groups_in(vote.plan).empty()) here.by_group.clear();
+    return attendance{here.recorded, std::move(here.by_group)};
+}
+
 round_turnout turnout_of(const workshop& state, const item_state& vote, const vote_round& round) {
-    return {round.ballots_told(), state.could_vote(vote, round).all, basis_of_turnout(state, vote, round),
+    round_turnout cast{round.ballots_told(), state.could_vote(vote, round).all, basis_of_turnout(state, vote, round),
         round.by_channel()};
+    // A working group has responded if the facilitator typed its projects from paper.
+    if (is_by_tables(vote.plan) && round.paper == paper_mode::only)
+        for (const std::string& table : vote.plan.option_ids)
+            if (last_edit_of_table(round, table) != 0 && !round.ballots.find(voter_of_table(table))) ++cast.ballots;
+    // Until the close logs an attendance, each use of the tablet would count as one more person.
+    if (cast.basis == turnout_basis::joined && !round.could_vote && !state.tablet_voters().empty())
+        cast.voters = std::min(cast.voters, std::max(cast.ballots, attendance_of(state).recorded));
+    return cast;
 }
 
 decimal turnout_percent(const item& vote, std::uint64_t ballots, std::uint64_t voters) {

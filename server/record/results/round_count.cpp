@@ -77,6 +77,7 @@ std::vector<std::uint32_t> with_equal_voices(const votes_of_round& votes, const 
 
 round_result count_all(const votes_of_round& votes) {
     round_result result{votes.box.cast(), votes.box.count(), {}, {}, {}, votes.box.entitled().eligible};
+    result.entitled = votes.box.entitled();
     if (votes.shifts)
         result.total.more = with_shift(result.total.more, votes.box.shift_since(*votes.before, *votes.shifts));
     const auto disclose = [&](outcome& counted, const turnout& cast, bool is_group) {

@@ -2,6 +2,8 @@
 // not that of the bars.
 #include "sheet_reading.hpp"
 
+#include "server/record/counting/majority_rule.hpp"
+
 #include <algorithm>
 
 namespace sawt {
@@ -123,6 +125,10 @@ std::vector<sheet_words> motion_headline(const sheet_reading& in, const verdict&
     const auto opposed = in.score(against).value_or(0);
     const sheet_words outcome{is_approved ? "motion_approved" : "motion_rejected"};
     if (is_approved || !decided.needed) return {outcome, {"motion_votes", {{"n", in_favour}, {"against", opposed}}}};
+    if (const majority_base base = majority_in(vote.params).base; base != majority_base::cast)
+        return {outcome,
+            {base == majority_base::present ? "motion_short_present" : "motion_short_members",
+                {{"n", in_favour}, {"against", opposed}, {"needed", *decided.needed}, {"of", decided.of.value_or(0)}}}};
     return {outcome, {"motion_short", {{"n", in_favour}, {"against", opposed}, {"needed", *decided.needed}}}};
 }
 

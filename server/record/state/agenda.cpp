@@ -8,6 +8,8 @@
 #include "word_languages.hpp"
 #include "server/record/state/survey.hpp"
 #include "server/record/state/legacy_roles.hpp"
+#include "server/record/state/meeting_rules.hpp"
+#include "server/record/counting/majority_rule.hpp"
 
 #include <sawt/locales.hpp>
 
@@ -208,6 +210,11 @@ void read_vote(const node& from, const std::vector<stakeholder_group>& all_group
     take(read_weighting(rules), into.weighting);
     take(read_electorate(rules), into.entitled);
     if (rules != nullptr && rules->contains("group_weights")) return;
+    if (majority_in(into.params).base != majority_base::cast) {
+        json unweighted = json::parse(into.params);  // such a majority counts people
+        unweighted["group_weights"] = json::object();
+        into.params = unweighted.dump();
+    }
     check_weights(all_groups);
     weigh_by(into, all_groups);
 }
@@ -255,6 +262,7 @@ item read_one(const node& from, const std::vector<stakeholder_group>& all_groups
     if (const auto results = from.maybe("results")) it.live_results = results->one_of({"live", "hidden"}) == "live";
     if (const auto how = from.maybe("secrecy")) {
         it.ballots = read_secrecy(*how, it);
+        it.has_own_secrecy = true;
         if (is_by_tables(it) && it.ballots != secrecy::pseudonymous)
             refuse(how->path, "must be \"pseudonymous\" or absent: working groups' sheets are not anonymous");
     }
@@ -318,7 +326,7 @@ enum class source : std::uint8_t { people, log };
 
 const std::initializer_list<std::string_view> agenda_members = {"sawt", "title", "languages", "sample", "groups",
     "settings", "letterhead", "items", "rehearsal_of", "branding", "outdated", "originals", "translations", "previous",
-    "head_count", "review_of"};
+    "head_count", "review_of", "meeting"};
 
 std::vector<item> read_items(const node& list, const agenda& head, source of) {
     std::vector<item> all;
@@ -327,7 +335,7 @@ std::vector<item> read_items(const node& list, const agenda& head, source of) {
         try {
             const node from = list.element(i);
             json filled = from.value;
-            if (head.rules.cards) default_eligible_to_cards(filled);
+            default_eligible(filled, head);
             default_word_languages(filled, head.languages);
             all.push_back(read_one({filled, from.path}, head.groups));
         } catch (const agenda_problem& problem) {
@@ -375,6 +383,9 @@ agenda read_whole(const node& from, source of) {
     if (const auto ranking = from.maybe("previous")) all.previous = read_previous(*ranking);
     if (const auto count = from.maybe("head_count")) all.head_count = count->whole(0, head_count_max);
     if (const auto reviewed = from.maybe("review_of")) all.review_of = read_reviewed_plan(*reviewed);
+    if (const auto meeting = from.maybe("meeting")) all.meeting = read_meeting(*meeting, all.rules.cards);
+    if (has_secrecy_with_weights(all))
+        refuse("meeting.secrecy", R"(cannot be "secret" with group weights: a secret ballot has no group)");
     if (of == source::people) check_weights(all.groups);
     all.items = read_items(from.at("items"), all, of);
     if (auto problem = survey_problem(all)) throw *std::move(problem);
@@ -411,6 +422,7 @@ agenda read_changed(const node& from, agenda all) {
     if (const auto texts = from.maybe("translations")) change_translations(*texts, all.translations);
     if (const auto ranking = from.maybe("previous")) all.previous = read_previous(*ranking);
     if (const auto count = from.maybe("head_count")) all.head_count = count->whole(0, head_count_max);
+    if (const auto meeting = from.maybe("meeting")) all.meeting = read_meeting(*meeting, all.rules.cards);
     check_weights(all.groups);
     if (const auto list = from.maybe("items")) all.items = read_items(*list, all, source::people);
     return all;

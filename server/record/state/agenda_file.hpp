@@ -104,6 +104,7 @@ branding read_branding(const node& from);
 previous_ranking read_previous(const node& from);
 
 reviewed_plan read_reviewed_plan(const node& from);
+meeting_rules read_meeting(const node& from, bool has_cards);
 
 // Sets `runoff_of` and `based_on`.
 void read_links(const node& from, item& vote);

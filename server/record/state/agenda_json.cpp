@@ -199,6 +199,7 @@ json item_json(const workshop& of, const item& one, agenda_copy as) {
 
     file.update({{"kind", "vote"}, {"method", one.method}, {"secrecy", to_text(one.ballots)},
         {"results", one.live_results ? "live" : "hidden"}});
+    if (of.plan().meeting && !one.has_own_secrecy) file.erase("secrecy");
     write_options(of, one, as, file);
     if (one.as_cards) file["as"] = "cards";
     if (one.batch) file["batch"] = *one.batch;
@@ -262,6 +263,9 @@ json agenda_json(const workshop& of, agenda_copy as) {
     if (!plan.look.empty()) file["branding"] = to_json(plan.look);
     if (!plan.outdated.empty() && as != agenda_copy::another_group) file["outdated"] = outdated_json(plan.outdated);
     if (!plan.originals.empty()) file["originals"] = plan.originals;
+    if (plan.meeting) file["meeting"] = to_json(*plan.meeting);
+    if (plan.meeting && is_for_next_workshop(as))
+        for (const char* name : {"chair", "secretary"}) file["meeting"].erase(name);
     if (plan.sample) file["sample"] = true;
     const letterhead paper =
         as == agenda_copy::another_group ? letterhead{plan.paper.host, {}, {}, plan.paper.logo} : plan.paper;

@@ -11,8 +11,13 @@ bool has_quorum_without_eligible(const nlohmann::json& item) {
     return is_set("quorum") && !is_set("eligible");
 }
 
-void default_eligible_to_cards(nlohmann::json& item) {
-    if (has_quorum_without_eligible(item)) item["params"]["eligible"] = "cards";
+void default_eligible(nlohmann::json& item, const agenda& plan) {
+    const bool has_number = plan.rules.cards || (plan.meeting && plan.meeting->members);
+    const auto given = item.find("params");
+    if (!has_number || given == item.end() || !given->is_object()) return;
+    const bool needs_number =
+        has_quorum_without_eligible(item) || given->value("majority_of", nlohmann::json()) == "members";
+    if (needs_number && (*given)["eligible"].is_null()) (*given)["eligible"] = "cards";
 }
 
 }  // namespace sawt

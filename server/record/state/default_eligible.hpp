@@ -1,5 +1,7 @@
-// In a workshop with voting cards, a quorum is a share of the valid cards unless the vote says otherwise. Pure.
+// A vote that needs a number of eligible voters and gives none takes the meeting's members, or the valid cards. Pure.
 #pragma once
+
+#include <sawt/agenda.hpp>
 
 #include <nlohmann/json_fwd.hpp>
 
@@ -8,7 +10,7 @@ namespace sawt {
 // `item` is as in an agenda file, and may be malformed.
 bool has_quorum_without_eligible(const nlohmann::json& item);
 
-// Gives such an item `"eligible": "cards"`, and leaves any other as it is.
-void default_eligible_to_cards(nlohmann::json& item);
+// Gives `"eligible": "cards"` to such an item, and to one with a majority of all members, if the workshop has a number.
+void default_eligible(nlohmann::json& item, const agenda& plan);
 
 }  // namespace sawt

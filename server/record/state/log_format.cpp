@@ -85,7 +85,13 @@ bool needs_version_7(const nlohmann::json& item) {
     return item.contains("role") || (board != item.end() && std::any_of(board->begin(), board->end(), has_prompt));
 }
 
+bool qualifies_majority(const nlohmann::json& item) {
+    const auto given = item.find("params");
+    return given != item.end() && (given->contains("majority_rule") || given->contains("majority_of"));
+}
+
 std::uint32_t format_for_item(const nlohmann::json& item) {
+    if (qualifies_majority(item)) return 8;
     if (needs_version_7(item)) return 7;
     if (needs_version_6(item)) return 6;
     if (item.contains("chart") || item.contains("outdated")) return 5;
@@ -108,6 +114,9 @@ bool agenda_item_needs_version_5(const nlohmann::json& item) {
 
 std::uint32_t format_for_agenda(const nlohmann::json& file) {
     if (file.contains("review_of")) return 8;
+    if (file.contains("meeting")) return 8;
+    if (const auto items = file.find("items"); items != file.end())
+        if (std::any_of(items->begin(), items->end(), qualifies_majority)) return 8;
     if (file.contains("head_count")) return 7;
     if (const auto items = file.find("items"); items != file.end())
         if (std::any_of(items->begin(), items->end(), needs_version_7)) return 7;

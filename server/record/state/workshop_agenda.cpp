@@ -1,6 +1,7 @@
 // The prepared agenda as it changes after it was made: title, languages, groups, settings, the order of items; and all
 // of it while nobody has joined. What people have read or chosen already stays theirs.
 #include "server/record/state/command_refusal.hpp"
+#include "server/record/state/meeting_rules.hpp"
 #include "server/record/state/survey.hpp"
 
 #include <sawt/canonical.hpp>
@@ -64,6 +65,8 @@ std::optional<refusal> workshop::objection_to_agenda(const act& done) const {
         if (!card.group.empty() && !wanted.has_group(card.group))
             return refuse_command(
                 "group-has-cards", "the group \"" + card.group + "\" has voting cards, so it cannot be removed");
+    if (has_secrecy_with_weights(wanted))
+        return refuse_command("weights-with-secret-vote", "groups cannot have weights while decisions are secret");
     if (changes.contains("items")) return objection_to_items(wanted);
     return objection_to_groups(wanted);
 }
@@ -93,7 +96,7 @@ std::optional<refusal> workshop::objection_to_groups(const agenda& wanted) const
     const bool weigh =
         std::any_of(wanted.groups.begin(), wanted.groups.end(), [](const auto& one) { return one.weight.has_value(); });
     const auto is_secret = [](const auto& it) {
-        return !it->settled && it->plan.ballots == secrecy::secret &&
+        return !it->settled && it->plan.has_own_secrecy && it->plan.ballots == secrecy::secret &&
             !nlohmann::json::parse(it->plan.params).contains("group_weights");
     };
     if (weigh && std::any_of(items_.begin(), items_.end(), is_secret))
@@ -111,6 +114,7 @@ void workshop::take_agenda(const act& done, applied& into) {
         for (const item& one : plan_.items) {
             items_.push_back(fresh_state(one));
             items_.back()->settled = settled_.contains(one.id);
+            apply_meeting_rules(*items_.back());
             into.items.push_back(one.id);
         }
         const bool qr = stage_.qr;
@@ -123,6 +127,12 @@ void workshop::take_agenda(const act& done, applied& into) {
         if (it->rounds.empty() || it->settled || !changes.contains("groups")) continue;
         weigh_by(it->plan, plan_.groups);
         it->now().box = std::make_unique<ballot_box>(it->plan.rule, it->plan.weighting, it->plan.entitled);
+    }
+    if (!plan_.meeting || !(changes.contains("meeting") || changes.contains("groups"))) return;
+    for (const auto& it : items_) {
+        if (it->rounds.empty() || it->now().status != item_status::waiting) continue;
+        apply_meeting_rules(*it);
+        into.items.push_back(it->plan.id);
     }
 }
 

@@ -11,11 +11,17 @@ std::optional<refusal> workshop::check_card_command(const act& command) const {
     if (!has_cards()) return refuse_command("cards-off", "the workshop does not use voting cards");
     if (!command.group.empty() && !plan_.has_group(command.group))
         return refuse_command("no-such-group", "the workshop has no such group");
+    const auto is_taking_piles = [](const auto& it) {
+        return takes_piles(it->plan) && it->now().status == item_status::open;
+    };
+    if (command.what == deed::card_mode && std::any_of(items_.begin(), items_.end(), is_taking_piles))
+        return refuse_command("card-mode-open", "a card changes to or from paper only between rounds");
     return cards_.check(command);
 }
 
 void workshop::apply_card_command(const act& command, entry_number entry, applied& into) {
     into.lost_card = cards_.apply(command, entry);
+    if (command.what == deed::card_mode) return;
     if (const auto holder = participants_.find(into.lost_card); holder != participants_.end()) {
         holder->second.has_lost_card = true;
         ++lost_cards_;
@@ -45,7 +51,10 @@ std::optional<refusal> workshop::check_join_with_cards(const participant_joined&
 std::optional<refusal> workshop::check_voters_against_cards(const item_state& it, const std::string& voter) const {
     if (!has_cards() || is_by_tables(it.plan)) return std::nullopt;
     const kept_ballots& ballots = it.now().by_voter();
-    if (ballots.size() < cards_.totals().claimed || ballots.find(voter)) return std::nullopt;
+    const std::uint64_t papers = it.now().papers;
+    const bool has_room =
+        ballots.size() - papers < cards_.totals().claimed && (papers == 0 || ballots.size() < cards_.totals().valid());
+    if (has_room || ballots.find(voter)) return std::nullopt;
     return refusal{reason::card_needed, "", {}};
 }
 
@@ -59,9 +68,9 @@ std::optional<refusal> workshop::check_hands_against_cards(const act& command, c
 
 // Called when the current round opens or closes, and when cards change in between.
 void workshop::update_eligible(item_state& it) {
-    const electorate& declared = it.plan.entitled;
-    if (has_cards()) it.now().cards_present = cards_.totals().claimed;
-    if (declared.eligible || is_by_tables(it.plan) || (!has_cards() && !declared.follows_cards)) return;
+    const electorate& declared = it.now().box->entitled();
+    if (has_cards()) it.now().cards_present = cards_.present();
+    if (declared.fixed_number() || is_by_tables(it.plan) || (!has_cards() && !declared.follows_cards)) return;
     const std::uint64_t entitled = has_cards() ? cards_.totals().valid() : voters();
     it.now().box->set_eligible(std::max({entitled, it.now().ballots_told(), std::uint64_t{1}}));
 }

@@ -21,9 +21,11 @@ export const pointsGiven = (vote) => added(vote, pointed);
 export function plurality(vote) {
   const scores = added(vote, marked);
   const result = byScore(scores, vote.params, vote.counted.length > 0);
-  if (vote.params.majority == null) return result;
+  if (vote.params.majority == null || (vote.params.majority_of ?? 'cast') !== 'cast') return result;
   const needed = read(vote.params.majority).times(vote.weight);
-  return { ...result, passed: vote.options.filter((option) => scores.get(option).compare(needed) > 0) };
+  const is_inclusive = vote.params.majority_rule === 'at_least' && needed.compare(zero) > 0,
+    passes = (score) => score.compare(needed) > 0 || (is_inclusive && score.equals(needed));
+  return { ...result, passed: vote.options.filter((option) => passes(scores.get(option))) };
 }
 
 export function approval(vote) {

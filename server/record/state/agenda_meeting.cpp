@@ -1,0 +1,40 @@
+// Reads and writes the agenda's member `meeting`.
+#include "agenda_file.hpp"
+#include "server/record/counting/params.hpp"
+
+namespace sawt {
+
+meeting_rules agenda_file::read_meeting(const node& from, bool has_cards) {
+    from.is_object_of({"members", "quorum", "secrecy", "chair", "secretary"});
+    meeting_rules meeting;
+    if (const auto members = from.maybe("members")) meeting.members = members->whole(1, head_count_max);
+    if (const auto quorum = from.maybe("quorum")) {
+        try {
+            meeting.quorum = read_exact(
+                quorum->value, quorum->path, bounds::from_zero_to_one, R"(must be a share from 0 to 1, such as "1/2")");
+        } catch (const rule_problem& problem) {
+            refuse(quorum->path, problem.problem);
+        }
+        if (!meeting.members && !has_cards) refuse(quorum->path, "needs meeting.members, or voting cards");
+    }
+    if (const auto given = from.maybe("secrecy")) {
+        const std::string name = given->one_of({"secret", "pseudonymous", "named"});
+        for (const secrecy one : {secrecy::secret, secrecy::pseudonymous, secrecy::named})
+            if (name == to_text(one)) meeting.ballots = one;
+    }
+    if (const auto name = from.maybe("chair")) meeting.chair = one_text(*name);
+    if (const auto name = from.maybe("secretary")) meeting.secretary = one_text(*name);
+    return meeting;
+}
+
+nlohmann::json to_json(const meeting_rules& meeting) {
+    auto file = nlohmann::json::object();
+    if (meeting.members) file["members"] = *meeting.members;
+    if (meeting.quorum) file["quorum"] = to_text(*meeting.quorum);
+    if (meeting.ballots) file["secrecy"] = to_text(*meeting.ballots);
+    if (!meeting.chair.empty()) file["chair"] = meeting.chair;
+    if (!meeting.secretary.empty()) file["secretary"] = meeting.secretary;
+    return file;
+}
+
+}  // namespace sawt
