@@ -5,6 +5,7 @@
 #include "server/export/content/notice_text.hpp"
 #include "server/export/words.hpp"
 #include "server/export/content/result_facts.hpp"
+#include "server/export/content/formal_record.hpp"
 #include "server/export/content/history_text.hpp"
 #include "server/export/content/idea_sources.hpp"
 #include "server/export/content/participation_text.hpp"
@@ -88,6 +89,11 @@ std::vector<const decision*> listed_votes(const minutes& told, content::document
     return votes;
 }
 
+// Formal minutes list every vote once, so that their numbers have no gaps.
+bool is_in_summary_table(const minutes& told, const decision& vote) {
+    return vote.plan.runoff_of || content::is_in_summary(told, vote) || content::is_formal_meeting(told);
+}
+
 bool is_translation_notice(const notice& one) { return one.kind == "translated"; }
 
 // One note for all the votes; "" if nothing was translated.
@@ -156,7 +162,7 @@ strategy_part original_wording(const voice& in, const minutes& told) {
 
 strategy_table summary_table(const voice& in, const minutes& told) {
     std::vector<const decision*> votes = listed_votes(told, content::document_kind::minutes);
-    std::erase_if(votes, [&](const decision* one) { return !content::is_in_summary(told, *one); });
+    std::erase_if(votes, [&](const decision* one) { return !is_in_summary_table(told, *one); });
     strategy_table table = votes_table(in, votes);
     if (content::has_check_codes(told)) return table;
     table.heads.pop_back();
@@ -175,7 +181,7 @@ std::vector<strategy_part> vote_annexes(const voice& in, const minutes& told, co
     const std::vector<const decision*> votes = listed_votes(told, kind);
     std::vector<const decision*> rows = votes;
     if (kind == content::document_kind::minutes)  // their summary is the same table
-        std::erase_if(rows, [&](const decision* one) { return content::is_in_summary(told, *one); });
+        std::erase_if(rows, [&](const decision* one) { return is_in_summary_table(told, *one); });
     const bool is_only_notes = rows.empty() && !votes.empty();
     std::vector<strategy_part> parts{
         {is_only_notes ? "" : std::string(in(words::plan_decided)), {}, votes_table(in, rows), {}}};

@@ -2,6 +2,7 @@
 #include "server/export/accent.hpp"
 #include "server/export/content/annulled.hpp"
 #include "server/export/content/chart_text.hpp"
+#include "server/export/content/formal_record.hpp"
 #include "server/export/content/history_text.hpp"
 #include "server/export/html.hpp"
 #include "server/export/content/plan_progress.hpp"
@@ -36,6 +37,12 @@ document_parts summary_chapter(const voice& in, const minutes& told, const strat
     content::document_kind kind, const std::string& people) {
     if (kind == content::document_kind::minutes) {
         strategy_part summary{std::string(in(words::document_summary)), {people}, summary_table(in, told), {}};
+        if (content::is_formal_meeting(told)) {
+            summary.paragraphs = content::officer_lines(in, told);
+            summary.paragraphs.insert(summary.paragraphs.end(), {content::voting_time_text(in, told), people});
+            std::ranges::move(content::quorum_lines(in, told), std::back_inserter(summary.paragraphs));
+            std::erase(summary.paragraphs, "");
+        }
         if (summary.table.rows.empty()) summary.paragraphs.emplace_back(in(words::plan_none));
         return {summary};
     }
@@ -190,6 +197,8 @@ strategy_part vote_section(const voice& in, const minutes& told, const std::vect
     strategy_part part =
         result_part(in, told, of, std::move(title), {std::move(lead), content::conditions_text(in, of)});
     std::ranges::move(related_results(in, told, history, of), std::back_inserter(part.paragraphs));
+    if (decides(of.plan) && content::is_formal_meeting(told))
+        part.notes.insert(part.notes.begin(), content::vote_record_text(in, of));
     return subsection(std::move(part));
 }
 
@@ -345,7 +354,8 @@ strategy strategy_of(const voice& in, const minutes& told, content::document_kin
     document_parts parts = summary_chapter(in, told, plan, kind, all.people);
     const std::size_t summary_end = parts.size();
     append_parts(parts, main_chapters(in, told, plan, kind));
-    all.signatures = signatories(in, told.strategy.paper, content::has_decisions(told));
+    all.signatures = is_minutes ? content::minutes_signatories(in, told)
+                                : signatories(in, told.strategy.paper, content::has_decisions(told));
     if (!plan.added.includes("signatures")) all.signatures.clear();
     if (!all.signatures.empty()) {
         parts.push_back(signatures_part(in, all.signatures));

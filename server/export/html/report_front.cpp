@@ -1,6 +1,7 @@
 // The first page of the report.
 #include "server/export/html.hpp"
 #include "server/export/html/report_parts.hpp"
+#include "server/export/content/formal_record.hpp"
 #include "server/export/content/sheet_text.hpp"
 #include "server/export/content/overview.hpp"
 #include "server/export/words.hpp"
@@ -107,8 +108,9 @@ std::string front_page(const voice& in, const minutes& told) {
     if (told.ends_early)
         html +=
             "<p class=\"warning\" data-ends-early>" + escaped(in(words::ends_early, in.number(told.entries))) + "</p>";
-    return html + people(in, told) + card_counts(in, told) + outcomes(in, told) +
-        signatures_html(signatories(in, told.plan.paper, content::has_decisions(told))) + "</header>";
+    html += people(in, told) + card_counts(in, told);
+    for (const std::string& text : content::quorum_lines(in, told)) html += "<p data-quorum>" + escaped(text) + "</p>";
+    return html + outcomes(in, told) + signatures_html(content::minutes_signatories(in, told)) + "</header>";
 }
 
 }  // namespace sawt::exporting

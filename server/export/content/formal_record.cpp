@@ -1,0 +1,88 @@
+#include "server/export/content/formal_record.hpp"
+
+#include "server/export/content/sheet_text.hpp"
+#include "server/export/content/strategy_parts.hpp"
+#include "server/export/content/vote_scope.hpp"
+#include "server/export/html.hpp"
+#include "server/export/words.hpp"
+
+#include <algorithm>
+
+namespace sawt::exporting::content {
+
+namespace {
+
+// The ballots that a closed decision needed; nothing if it had no quorum.
+std::optional<rational> ballots_for_quorum(const decision& of) {
+    const bool is_decided = of.status == item_status::closed && !of.is_annulled && decides(of.plan);
+    if (!is_decided || of.plan.params.find(R"("quorum")") == std::string::npos) return std::nullopt;
+    const auto quorum = number_in(at(parameters_in_force(of.plan), {"quorum"}));
+    if (!quorum) return std::nullopt;
+    const rational exact = *quorum * of.voters;
+    return rational((numerator(exact) + denominator(exact) - 1) / denominator(exact));
+}
+
+std::string voting_period_text(const voice& in, utc_seconds from, utc_seconds to) {
+    std::string period = in.clock(from) == in.clock(to) ? in.clock(to) : in.clock_range(from, to);
+    if (in.date(from) != in.date(to)) period = in.time(from) + " – " + in.time(to);
+    return in(words::pair, in(words::voting_time), isolated(period));
+}
+
+std::vector<std::string> officers_or(const voice& in, const minutes& told, const std::string& blank) {
+    const meeting_rules meeting = told.plan.meeting.value_or(meeting_rules{});
+    const auto officer = [&](word office, const std::string& name) {
+        const std::string shown = name.empty() ? blank : isolated(name);
+        return shown.empty() ? std::string(in(office)) : in(words::pair, in(office), shown);
+    };
+    return {officer(words::meeting_chair, meeting.chair), officer(words::meeting_secretary, meeting.secretary)};
+}
+
+}  // namespace
+
+bool is_formal_meeting(const minutes& told) {
+    if (told.plan.meeting && !to_json(*told.plan.meeting).empty()) return true;
+    return !told.plan.rules.self_paced && std::ranges::any_of(told.decisions, [&](const decision& one) {
+        const bool is_resolution = one.role == item_role::motion || one.role == item_role::election;
+        return ballots_for_quorum(one) || (is_resolution && one.has_result() && told.strategy.plan.objectives.empty());
+    });
+}
+
+std::string voting_time_text(const voice& in, const minutes& told) {
+    return told.strategy.held == 0 ? "" : voting_period_text(in, told.began, told.ended);
+}
+
+std::vector<std::string> officer_lines(const voice& in, const minutes& told) {
+    return officers_or(in, told, std::string(30, '_'));
+}
+
+std::vector<std::string> quorum_lines(const voice& in, const minutes& told) {
+    std::vector<std::string> lines, missed;
+    if (told.plan.meeting && told.plan.meeting->members)
+        lines.push_back(in(words::pair, in(words::meeting_members), in.number(*told.plan.meeting->members)));
+    bool has_quorum = false;
+    for (const decision& one : told.decisions) {
+        const auto needed = one.speaks ? ballots_for_quorum(one) : std::nullopt;
+        has_quorum = has_quorum || needed.has_value();
+        if (needed && one.ballots < *needed) missed.push_back(quoted_name(in, in.text(one.plan.title)));
+    }
+    if (!missed.empty())
+        lines.push_back(in(words::quorum_missed_in, joined(missed, in(words::and_))));
+    else if (has_quorum)
+        lines.emplace_back(in(words::quorum_met_always));
+    return lines;
+}
+
+std::string vote_record_text(const voice& in, const decision& of) {
+    std::vector<std::string> parts;
+    if (of.opened && of.closed) parts.push_back(voting_period_text(in, of.opened->at, of.closed->at));
+    if (const auto needed = ballots_for_quorum(of); needed && of.ballots >= *needed)
+        parts.push_back(in(words::quorum_met_with, in.number(of.ballots), in.number(*needed)));
+    return joined(parts, " · ");
+}
+
+std::vector<std::string> minutes_signatories(const voice& in, const minutes& told) {
+    if (told.plan.paper.signs.empty() && is_formal_meeting(told)) return officers_or(in, told, "");
+    return signatories(in, told.plan.paper, has_decisions(told));
+}
+
+}  // namespace sawt::exporting::content

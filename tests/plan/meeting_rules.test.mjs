@@ -1,0 +1,135 @@
+// Every decision follows the meeting's members, quorum and secrecy, on the server, in the recount and in the minutes.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { definitionOf } from '../../web/desk/editor/item_definition.js';
+import { compareRounds } from '../../web/recount/compare.js';
+import { replay } from '../../web/recount/replay.js';
+import { cardCodes } from '../browser/room/audience.mjs';
+import { agendaOf, poll } from '../support/agenda.mjs';
+import { Voter, connect } from '../support/client.mjs';
+import { admin } from '../support/http.mjs';
+import { StrategyDay } from './strategy_day.mjs';
+import { paragraphsOf, unzipped } from './word_file.mjs';
+
+const meeting = { members: 16, quorum: '1/2', secrecy: 'secret' };
+const motion = (id, more) => poll(id, { role: 'motion', in_favour: 'a', ...more });
+const twoThirdsOf = (majority_of) =>
+  motion(majority_of, { params: { majority: '2/3', majority_rule: 'at_least', majority_of } });
+/** A letter for each ballot, and a dash for an abstention. */
+const ballots = (marks) => [...marks].map((choice) => (choice === '-' ? {} : { choice }));
+const open = (t, agenda, people = 12) => StrategyDay.open(t, { meeting, ...agenda }, Array(people).fill(null));
+
+async function itemsOf({ running }) {
+  const staff = await connect(running, { role: 'facilitator', key: running.keys.facilitator });
+  staff.close();
+  return staff.welcome.workshop.items;
+}
+
+/** The secrecy of each vote and the decision of each round, which the recount must find too. */
+async function outcomesOf(day) {
+  const results = await day.running.results(),
+    book = replay(String(await day.file('log.jsonl')));
+  assert.deepEqual([book.refusals, compareRounds(book, results).flatMap((one) => one.differences)], [[], []]);
+  const secrecies = (await itemsOf(day)).map(({ secrecy }) => secrecy);
+  assert.deepEqual(
+    [...book.items.values()].map(({ secrecy }) => secrecy),
+    secrecies,
+  );
+  const brief = ({ is, needed, of }) => (needed ? `${is} ${needed}/${of}` : is);
+  return results.items.map(({ rounds }, at) =>
+    [secrecies[at], ...rounds.map(({ result }) => brief(result.decision))].join(', '),
+  );
+}
+
+const minutesOf = async (day) =>
+  paragraphsOf(String(unzipped(await day.file('minutes.docx?lang=en')).get('word/document.xml')))
+    .map(({ text }) => text.replace(/[\u2066-\u2069\u200e\u200f\u202a-\u202c]/g, ''))
+    .join('\n');
+
+test('prepared and added decisions and runoffs follow the rules; polls and overrides do not', async (t) => {
+  const own = motion('own', { secrecy: 'pseudonymous', params: { quorum: 0 } }),
+    day = await open(t, { items: [poll('board', { role: 'election' }), poll('mood', { decides: false }), own] });
+  await day.holds('board', ballots('aaaabbbb'));
+  await day.add(poll('runoff', { runoff_of: { item: 'board' } }));
+  await day.add(motion('added', { results: 'live', batch: 1 }));
+  for (const item of ['mood', 'own', 'runoff', 'added']) await day.holds(item, ballots('aaaabb'));
+  assert.deepEqual(await outcomesOf(day), [
+    'secret, tied',
+    'pseudonymous, opinion',
+    'pseudonymous, adopted 4/6',
+    'secret, no-quorum 8/16',
+    'secret, no-quorum 8/16',
+  ]);
+  assert.match(await minutesOf(day), /For “runoff”, “added”, the quorum was not reached/);
+
+  const added = (await itemsOf(day)).at(-1),
+    saved = definitionOf(added);
+  assert.deepEqual([added.params, added.results], [{ eligible: 16, quorum: '1/2' }, 'hidden']);
+  assert.deepEqual([saved.params, saved.secrecy], [{}, undefined]);
+});
+
+test('a change reaches new rounds and waiting votes, and never a round that has opened', async (t) => {
+  const day = await open(t, { items: [motion('first'), motion('second')] });
+  await day.desk.act('open', { item: 'first' });
+  await day.desk.act('agenda', { what: { meeting: { members: 18, quorum: '1/3', chair: 'Sample <chair>' } } });
+  await day.holds('first', ballots('aaaab-'));
+  await day.desk.act('round', { item: 'first' });
+  await day.holds('first', ballots('aaaab-'), 2);
+  await day.holds('second', ballots('aaaab-'));
+  const minutes = await minutesOf(day);
+  assert.match(
+    minutes,
+    /Chair: Sample .*chair.*\nSecretary: _+\nTime of voting: \d.*\nParticipants: 12.*\nMembers: 18\nThe quorum was reached/,
+  );
+  assert.match(minutes, /Quorum reached: 6 voted, 6 required[^]*Signatures\nChair: .*\nSecretary/);
+  assert.doesNotMatch(minutes, /Contents|Annex/);
+  await day.desk.act('agenda', { what: { meeting: { members: 100, quorum: 1 } } });
+  assert.deepEqual(await outcomesOf(day), ['secret, no-quorum 8/16, adopted 3/5', 'pseudonymous, adopted 3/5']);
+});
+
+test('a majority is of the votes cast, those present or all members', async (t) => {
+  const items = ['cast', 'present', 'members'].map(twoThirdsOf),
+    day = await open(t, { items });
+  for (const { id } of items) await day.holds(id, ballots('aaaaaabbb-'));
+  assert.deepEqual(await outcomesOf(day), ['secret, adopted 6/9', 'secret, rejected 8/12', 'secret, rejected 11/16']);
+  assert.match(
+    await minutesOf(day),
+    /It needed 8 of the 12 present[^]*at least two thirds of the votes of all members \(16\)/,
+  );
+  await day.desk.act('agenda', { what: { head_count: 14 } });
+  await day.desk.act('round', { item: 'present' });
+  await day.holds('present', ballots('aaaaaaaaab'), 2);
+  assert.equal(
+    (await outcomesOf(day))[1],
+    'secret, rejected 8/12, rejected 10/14',
+    'a head count replaces the connections',
+  );
+});
+
+test('spare cards are neither members nor present', async (t) => {
+  const day = await open(t, { settings: { admission: 'cards' }, items: [twoThirdsOf('present')] }, 0);
+  await day.desk.act('cards', { count: 20 });
+  for (const card of (await cardCodes(day.running)).slice(0, 10)) {
+    const claim = await connect(day.running, { card });
+    claim.close();
+    day.hall.push(Object.assign(new Voter(day.running, null), { token: claim.welcome.you.token }));
+  }
+  await Promise.all(day.hall.slice(0, 8).map((voter) => voter.start()));
+  day.hall.length = 8;
+  await day.desk.act('revoke', { card: 10 });
+  await day.holds('present', ballots('aaaaaabb'));
+  assert.deepEqual(await outcomesOf(day), ['secret, adopted 6/9']);
+
+  for (const [agenda, problem] of [
+    [{ meeting: { quorum: '1/2' } }, /meeting\.quorum/],
+    [{ meeting: { members: 5, quorum: '3/2' } }, /meeting\.quorum/],
+    [{ meeting, groups: [{ id: 'g', name: 'G', weight: 2 }] }, /meeting\.secrecy/],
+    [{ items: [twoThirdsOf('members')] }, /majority_of/],
+  ])
+    assert.match(
+      (await (await admin(day.running.ready, 'workshops', agendaOf([], agenda))).json()).error.text,
+      problem,
+    );
+});
