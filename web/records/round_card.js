@@ -10,6 +10,7 @@ import { createExplainedList } from '../shared/explained_list.js';
 import { createGroupTable } from '../shared/group_table.js';
 import { createNoticeList } from '../shared/notice_list.js';
 import { createOutcomeTables } from '../shared/outcome_table.js';
+import { abstentionsIn } from '../shared/paper.js';
 import { showsCheckCode } from '../shared/purpose.js';
 import { remarksOf } from '../shared/remarks.js';
 import { ruleParts } from '../shared/rules.js';
@@ -113,7 +114,7 @@ export function createRoundCard(i18n, files, chart) {
               i18n.t('turnout'),
               tally && tally.voters > 0
                 ? [
-                    i18n.percent(turnoutShare(item, cast, tally.voters)),
+                    i18n.percent(turnoutShare(item, cast, tally.voters, tally.round)),
                     i18n.t('n_of_m', { a: cast, b: tally.voters }),
                     facts_of?.basis && i18n.t(`basis_${facts_of.basis.replace('working-', '')}`),
                     channelWords(i18n, tally.channels),
@@ -122,7 +123,11 @@ export function createRoundCard(i18n, files, chart) {
                     .join(' · ')
                 : '–',
             ],
-            ['abstained', i18n.t('abstained_term'), sealed || !result ? '–' : i18n.number(result.turnout.empty)],
+            [
+              'abstained',
+              i18n.t('abstained_term'),
+              sealed || !result ? '–' : i18n.number(abstentionsIn(result.turnout)),
+            ],
             [
               'check',
               i18n.t('check'),

@@ -1,7 +1,9 @@
 // What a screen shows besides its content: the base of the percentages, the quorum, abstentions and joining details. Pure.
 
 import { unitText } from '../shared/chart_text.js';
+import { quorumCount, quorumIn } from '../shared/electorate.js';
 import { compare, rational } from '../shared/numbers.js';
+import { abstentionsIn, isPaperOnly } from '../shared/paper.js';
 import { isCards } from '../shared/stacks.js';
 
 /** @typedef {import('./scene.js').Scene} Scene */
@@ -10,11 +12,22 @@ import { isCards } from '../shared/stacks.js';
 
 /**
  * A result's `quorum_met` is also true where no quorum was set. A vote that missed its quorum says so in its verdict.
- * @param {Item | null} item @param {Result} result @returns {boolean | undefined} whether it was reached, if that is to be announced
+ * @param {Item | null} item @param {Result} result @param {number} [round] @returns {boolean | undefined} whether it was reached, if that is to be announced
  */
-export function quorumOf(item, { turnout, decision }) {
-  if (!item?.params?.quorum || decision?.is === 'no-quorum') return undefined;
+export function quorumOf(item, { turnout, decision }, round) {
+  if (!item || !quorumIn(item, round) || decision?.is === 'no-quorum') return undefined;
   return /** @type {{quorum_met?: boolean}} */ (turnout).quorum_met;
+}
+
+/**
+ * The quorum of a vote that has not closed; empty if it has none.
+ * @param {import('../shared/i18n.js').I18n} i18n @param {Scene} scene @param {import('../shared/store.js').State} state
+ * @param {number} since ballots that the scene's tally does not have yet
+ */
+export function pendingQuorumText(i18n, { item, status, tally }, state, since) {
+  const quorum = item && status !== 'closed' && quorumCount(state, item);
+  if (!quorum) return '';
+  return i18n.t((tally?.ballots ?? 0) + since >= quorum.needed ? 'quorum_met' : 'quorum_of', quorum);
 }
 
 /**
@@ -24,8 +37,9 @@ export function quorumOf(item, { turnout, decision }) {
 export function factsOf(i18n, { view, item, tally }) {
   if (view !== 'closed' || !tally?.result) return [];
   const { turnout, decision } = tally.result,
-    { empty, invalid } = turnout,
-    quorum = quorumOf(item, tally.result),
+    { invalid } = turnout,
+    empty = abstentionsIn(turnout),
+    quorum = quorumOf(item, tally.result, tally.round),
     facts = [];
   if (quorum !== undefined)
     facts.push({ key: 'quorum', text: i18n.t(quorum ? 'quorum_met' : 'quorum_missed'), alarm: !quorum });
@@ -36,14 +50,15 @@ export function factsOf(i18n, { view, item, tally }) {
 }
 
 /** Whether somebody who joined now could take part in what is on screen, or follow it. @param {Scene} scene @param {import('../shared/store.js').State} state */
-export function showsJoinDetails({ view, status, qr }, { join, stage, room }) {
-  if (join === null || stage.corner === false || room.locked || qr) return false;
+export function showsJoinDetails({ view, status, qr, item }, { join, stage, room }) {
+  if (join === null || stage.corner === false || room.locked || qr || isPaperOnly(item)) return false;
   return status !== 'closed' && !['join', 'deck', 'poster', 'plan', 'groups'].includes(view);
 }
 
 /** Phones show no option numbers, but a room that uses paper ballots or shows of hands needs them. @param {Scene} scene @param {import('../shared/store.js').State} state */
 export const needsOptionNumbers = ({ tally }, { items }) =>
-  !!tally?.channels || Object.values(items).some(({ rounds }) => rounds?.some(({ channels }) => channels));
+  !!tally?.channels ||
+  Object.values(items).some(({ rounds }) => rounds?.some(({ channels, paper }) => channels || paper));
 
 /** Names what the percentages are percentages of, or what was counted. @param {import('../shared/i18n.js').I18n} i18n @param {Item} item @param {Result} result */
 export function baseText(i18n, item, { base, turnout }) {

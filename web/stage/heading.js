@@ -29,9 +29,10 @@ export function verdictOf(i18n, { item, view, status, tally }) {
   return tally?.result && text ? { text, tone: toneOf(tally.result.decision, item) } : null;
 }
 
-/** @param {Said} said @param {number} decided how many options the whole verdict names @returns {Said} */
-function withoutNames(said, decided) {
+/** @param {Said} said @param {number} decided how many options the whole verdict names @param {boolean} is_election @returns {Said} */
+function withoutNames(said, decided, is_election) {
   const n = said.options?.options?.length ?? 0;
+  if (said.say === 'tied' && is_election) return { say: 'tied_candidates', n, seats: said.n };
   if (said.say === 'tied') return { say: 'tied_count', n, places: said.n };
   if (said.say === 'tie_broken') return { say: 'tie_broken_short' };
   if (said.say === 'tie_runoff') return { say: 'tie_runoff_short' };
@@ -46,7 +47,9 @@ function withoutNames(said, decided) {
 export function shortVerdictOf(i18n, scene) {
   const { tally } = scene,
     { options = [], open = [] } = tally?.result?.decision ?? {},
-    all = (tally?.sheet?.says ?? []).map((said) => withoutNames(said, options.length + open.length));
+    all = (tally?.sheet?.says ?? []).map((said) =>
+      withoutNames(said, options.length + open.length, scene.item?.role === 'election'),
+    );
   const verdictFrom = (/** @type {Said[]} */ says) =>
     tally ? verdictOf(i18n, { ...scene, tally: { ...tally, sheet: { says } } }) : null;
   if (!all[0]?.say.startsWith('motion_')) return verdictFrom(all);

@@ -59,12 +59,11 @@ function settingsFromSchema(random) {
   );
 }
 
-function applyToVote(vote, { secrecy, survey, groups, cards, participants }) {
+function applyToVote(vote, { secrecy, survey, groups }) {
   if (vote.method !== 'sheets' && vote.role !== 'reasons' && vote.secrecy !== 'named') vote.secrecy = secrecy;
   if (vote.secrecy === 'secret' || survey) for (const field of ['results', 'batch']) delete vote[field];
   if (vote.secrecy === 'secret' && groups === 'weighted' && vote.method !== 'number')
     vote.params = { ...vote.params, group_weights: {} };
-  if (vote.params?.eligible) vote.params.eligible = cards ? 'cards' : participants + 1;
   if (vote.seconds) vote.seconds += 1800; // no timer ends on a slow machine
 }
 
@@ -82,6 +81,11 @@ export async function agendaOf(scenario, random, draw) {
   };
   agenda.groups = GROUPS.map((group, at) => (groups === 'weighted' ? { ...group, weight: 1 + (at % 2) } : group));
   if (groups === 'none') delete agenda.groups;
+  if (agenda.meeting) {
+    agenda.meeting = { ...agenda.meeting, members: scenario.participants + 1, secrecy: scenario.secrecy };
+    if (scenario.cards) delete agenda.meeting.members;
+    if (groups === 'weighted') delete agenda.meeting.secrecy;
+  }
 
   if (survey) agenda.items = agenda.items.filter(({ carries, role }) => !carries && role !== 'reasons');
   hearReasons(agenda.items);

@@ -11,12 +11,13 @@ import { useDesk } from '../components/context.js';
 import { Dialog, showDialog } from '../components/dialog.jsx';
 import { SelectField, TextField } from '../components/fields.jsx';
 import { wholeNumber } from '../components/format.js';
+import { removePrintout } from '../components/printout.jsx';
 import { ErrorText } from '../components/text.jsx';
 import { confirmStep } from './card_dialog.jsx';
 import { createCardList } from './card_list.js';
 import { CheckIn } from './check_in.jsx';
 import { openPrintDialog } from './print_dialog.jsx';
-import { printAttendance, removePrintout } from './printing.jsx';
+import { printAttendance } from './printing.jsx';
 import { isSurveyRunning, reissueClaimed } from './reissue.js';
 
 /** @typedef {(name: string, work: () => unknown) => ButtonProps} Task a button whose failure is shown */
@@ -138,6 +139,7 @@ function AddCards({ list, task }) {
     groups = desk.state.workshop?.groups ?? [];
   const [count, setCount] = useState('');
   const [group, setGroup] = useState('');
+  const members = desk.state.workshop?.meeting?.members;
   const fixed = Object.values(desk.state.items).find(
     (item) => item.status !== 'closed' && typeof item.params?.eligible === 'number',
   );
@@ -179,7 +181,8 @@ function AddCards({ list, task }) {
           },
         ]}
       />
-      {fixed && <p class="warning small">{t('cards_own_number', { title: pick(fixed.title).text })}</p>}
+      {members && <p class="soft small">{t('cards_members', { count: members })}</p>}
+      {fixed && !members && <p class="warning small">{t('cards_own_number', { title: pick(fixed.title).text })}</p>}
     </>
   );
 }

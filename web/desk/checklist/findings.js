@@ -2,11 +2,12 @@
 
 import { sameForm } from '../../shared/same_form.js';
 import { itemsInOrder } from '../../shared/store.js';
+import { overridesOf } from '../meeting/rules.js';
 import { incompleteLanguages, printedRows } from '../translations/printed.js';
 
 /**
  * @typedef {object} Finding
- * @property {'empty'|'unsaved'|'options'|'repeated_option'|'source'|'source_later'|'image'|'logo'|'outdated'|'untranslated'|'no_cards'|'locked'|'tested'|'no_network'|'local_address'} kind
+ * @property {'empty'|'unsaved'|'options'|'repeated_option'|'own_rules'|'source'|'source_later'|'image'|'logo'|'outdated'|'untranslated'|'no_cards'|'locked'|'tested'|'no_network'|'local_address'} kind
  * @property {string} [item]
  * @property {string[]} [languages] that are outdated or incomplete
  */
@@ -89,6 +90,7 @@ export function findingsOf(state, { lacksImage, unsaved }) {
         item.status === 'waiting' && item.method !== 'sheets' && hasRepeatedOption(item) && 'repeated_option',
         item.id,
       ),
+      finding(item.status === 'waiting' && overridesOf(item, workshop).length > 0 && 'own_rules', item.id),
       finding(lacksImage(item) && 'image', item.id),
       outdated(item.id),
     ]),

@@ -41,6 +41,11 @@ const choice = (name, values, more) => ({
   ...more,
 });
 
+/** Before a share in the field `majority`, it stands for `"majority_rule": "at_least"`. */
+export const AT_LEAST = '>=';
+export const MAJORITIES = ['', '1/2', '>=1/2', '>=3/5', '2/3', '>=2/3', '3/4', '>=3/4'];
+export const QUORUMS = ['', '1/4', '1/3', '1/2', '2/3', '3/4'];
+
 const seats = number('seats', 1, { plain: 1, most: 200 });
 const ties = choice('tie_break', ['none', 'order']);
 const places = number('seats', 3, { plain: 1, most: 200 });
@@ -67,7 +72,12 @@ export const FAMILIES = [
     kinds: [
       {
         method: 'plurality',
-        fields: [choice('majority', ['', '1/2', '2/3'], { more: false }), seats, ties],
+        fields: [
+          choice('majority', MAJORITIES, { more: false }),
+          choice('majority_of', ['cast', 'present', 'members']),
+          seats,
+          ties,
+        ],
       },
       {
         method: 'approval',
@@ -218,7 +228,7 @@ export const FAMILIES = [
 /** Who may vote, and how many of them must: the same for every kind of vote. @type {Field[]} */
 export const ELECTORATE = [
   number('eligible', null, { optional: true, most: 100000, more: true }),
-  choice('quorum', ['', '1/3', '1/2', '2/3']),
+  choice('quorum', QUORUMS),
 ];
 
 /** Parameters that belong to no method, and so stay when the method changes. */

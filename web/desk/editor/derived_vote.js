@@ -55,7 +55,9 @@ export function derivedVote(source, own, { groups = [], defaults = {} } = {}) {
   /** @param {Record<string, any>} all */
   const inherited = (all) =>
     Object.entries(all).filter(([name, value]) => !dropped.includes(name) || isCostBands(name, value));
-  const rules = inherited(source.params ?? {}).filter(([name, value]) => transfers(name, value, from, to));
+  const rules = inherited(definitionOf(source).params ?? {}).filter(([name, value]) =>
+    transfers(name, value, from, to),
+  );
   // A limit that the source left unset stays unset.
   const unset = differs.method ? defaults : {};
   /** @type {Record<string, any>} */
@@ -65,6 +67,8 @@ export function derivedVote(source, own, { groups = [], defaults = {} } = {}) {
     params: { ...unset, ...Object.fromEntries(rules), ...own.params },
   };
   if (differs.method && !chartsFor(to.method).includes(vote.chart)) delete vote.chart;
+  // A poll's anonymity is no exception to the meeting's rules for a decision that is made from it.
+  if (source.own_rules && !source.decides && !own.secrecy && vote.secrecy === 'pseudonymous') delete vote.secrecy;
   // Written responses appear one by one, so that is how the source showed its results.
   if (differs.writing && isWritten(from) && vote.results === 'live') vote.batch ??= 1;
   // The groups may have been given weights since the source was held, and a secret vote cannot use them.

@@ -1,6 +1,7 @@
 // The rule of a draft: from parameters to the values of fields and back, with what is wrong about them. Pure.
 
 import {
+  AT_LEAST,
   CATEGORIES,
   COMMON_PARAMS,
   ELECTORATE,
@@ -52,6 +53,7 @@ export function valuesOf(kind, params, pick) {
       if (type === 'axes') return [name, axesWords(value ?? FIRST_AXES, pick)];
       if (type === 'categories') return [name, categoryRows(value ?? [], pick)];
       if (name === 'eligible' && value === 'cards') return [name, null];
+      if (name === 'majority' && params.majority_rule === 'at_least') return [name, AT_LEAST + value];
       if (type === 'word') return [name, value ?? ''];
       if (type === 'text') return [name, pick(value)];
       if (type === 'bands') return [name, (value ?? []).join('\n')];
@@ -114,7 +116,9 @@ export function paramsOf(kind, values, { item, many, pick, figures, reviser, car
     const value = valueOf(field, values[field.name], wrong, { item: same ? item : null, pick, figures, reviser });
     if (value !== undefined && value !== '' && value !== field.plain) params[field.name] = value;
   }
-  if (item?.params?.eligible === 'cards' || (cards && params.quorum !== undefined)) params.eligible ??= 'cards';
+  if (own.has('majority')) splitMajority(params);
+  const needs_number = params.quorum !== undefined || params.majority_of === 'members';
+  if (item?.params?.eligible === 'cards' || (cards && needs_number)) params.eligible ??= 'cards';
   if (String(params.completion).startsWith('add1') && typeof values.budget === 'string')
     params.increment = stepOf(String(params.budget));
   if (wrong.length === 0) wrong.push(...contradictions(kind, params, many));
@@ -247,9 +251,19 @@ function contradictions({ ballot, fields }, params, many) {
   if (params.use_all && params.cap !== undefined && many > 1 && params.cap * many < params.dots)
     return [{ at: 'cap', key: 'wrong_use_all' }];
   if (params.quorum !== undefined && params.eligible === undefined) return [{ at: 'eligible' }];
+  if (params.majority_of === 'members' && params.eligible === undefined)
+    return [{ at: 'eligible', key: 'wrong_majority_members' }];
   if (fields.some((field) => field.name === 'seats') && many > 1 && (params.seats ?? 1) >= many)
     return [{ at: 'seats', key: 'wrong_seats', args: { n: many } }];
   return [];
+}
+
+/** Turns the field's value into parameters. @param {Record<string, any>} params */
+function splitMajority(params) {
+  delete params.majority_rule;
+  if (params.majority === undefined) delete params.majority_of;
+  if (String(params.majority).startsWith(AT_LEAST))
+    Object.assign(params, { majority: params.majority.slice(AT_LEAST.length), majority_rule: 'at_least' });
 }
 
 /** A bound that binds nobody is none. @param {Kind} kind @param {Record<string, any>} params @param {number} many */

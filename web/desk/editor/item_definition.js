@@ -9,13 +9,24 @@ const MEMBERS = new Set([
   ...['outdated', 'originals', 'in_favour', 'priorities', 'runoff_of', 'based_on', 'role'],
 ]);
 
+/** The server reports the rules in force. Saving those would stop the vote from following the meeting. @param {Item} item @param {Definition} what */
+function withOwnRules({ own_rules, secrecy, params: in_force }, what) {
+  if (!own_rules) return what;
+  const params = { ...what.params };
+  for (const name of /** @type {const} */ (['eligible', 'quorum'])) {
+    if (params[name] === in_force?.[name]) params[name] = own_rules[name];
+    if (params[name] === undefined) delete params[name];
+  }
+  return { ...what, params, secrecy: what.secrecy === secrecy ? own_rules.secrecy : what.secrecy };
+}
+
 /** @param {Item} item @param {Partial<Item>} [changes] an undefined value removes the member @returns {Record<string, any>} */
 export function definitionOf(item, changes) {
   // The server always reports `decides`. It is a rule of this vote only where it differs from the method's default.
   const decides = item.decides === !kindOf(item.method ?? '', item).asks ? undefined : item.decides;
   const in_favour = item.implied_motion && !item.role ? undefined : item.in_favour;
   return Object.fromEntries(
-    Object.entries({ ...item, decides, in_favour, ...changes }).filter(
+    Object.entries(withOwnRules(item, { ...item, decides, in_favour, ...changes })).filter(
       ([name, value]) => MEMBERS.has(name) && value !== undefined,
     ),
   );

@@ -34,6 +34,10 @@ export function purposeFields(method, purpose, in_favour) {
   };
 }
 
+/** An anonymous poll that becomes a decision takes the meeting's secrecy. @param {Definition} value @param {Purpose} from @param {Purpose} to */
+export const secrecyAfterChange = ({ secrecy }, from, to) =>
+  from === 'poll' && to !== 'poll' && secrecy === 'pseudonymous' ? { secrecy: undefined } : {};
+
 /**
  * A purpose that was chosen stays, if the new method can serve it. Otherwise the vote gets the usual one of that method.
  * @param {Definition} value @param {string} from @param {string} to @param {boolean} is_survey whose questions are polls
@@ -43,7 +47,7 @@ export function purposeAfterChange(value, from, to, is_survey) {
   const purpose = purposeIn(from, value),
     stays = (is_survey || purpose !== firstPurpose(from)) && purposesFor(to).includes(purpose),
     next = stays ? purpose : firstPurpose(to);
-  const fields = purposeFields(to, next, value.in_favour);
+  const fields = { ...purposeFields(to, next, value.in_favour), ...secrecyAfterChange(value, purpose, next) };
   const role = value.role ?? (value.priorities ? 'priorities' : undefined),
     was_chosen = next === purpose && (value.priorities || role !== fittingRole(from, purpose));
   return was_chosen ? { ...fields, role: fittingRole(to, next, role) } : fields;

@@ -47,6 +47,9 @@ export function createCarrying(desk, dialogs, { show, open }) {
       armed: null,
       carry: { ...draft, meant: meant || draft.meant, tried: 0, runoff: undefined },
     });
+    // A seat is filled by the room, so the next key leads to a runoff instead of past the tie.
+    const is_first_tie = tiedIn(desk.state, item).length > 0 && runoffsOf(desk.state, item).length === 0;
+    if (!meant && !target && item.role === 'election' && is_first_tie) beginRunoff();
   }
 
   /** Shows how an item differs from the result that it was made from. @param {Item} item */

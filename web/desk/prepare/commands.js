@@ -11,7 +11,7 @@ import { reasonsDefinition, takesReasons } from '../reasons/request.js';
 import { QUESTIONS_MAX, isSurvey, surveyQuestions } from '../survey/survey.js';
 import { QUARTERS } from '../../shared/quarters.js';
 import { QUESTIONS, build } from './item_draft.js';
-import { newQuestion } from './paste_options.js';
+import { newDecision, newQuestion } from './paste_options.js';
 import { readyMadeItems, readyMadePlace } from './ready_made.js';
 import { isLocked } from './undo.js';
 
@@ -53,6 +53,9 @@ export function addVote(desk, type = 'plurality') {
     ...(isSurvey(desk.state) && { results: 'hidden', batch: undefined, decides: false }),
   });
 }
+
+/** @param {Desk} desk @param {string} role `motion` or `election` */
+export const addDecision = (desk, role) => add(desk, newDecision(role));
 
 /** About the nearest vote up to the selected item, or else the next one. @param {Desk} desk */
 export function addReasons(desk) {

@@ -83,13 +83,18 @@ export function createEditor(desk, storage = openStorage('sawt.desk.drafts.')) {
     else storage.remove(code);
   }
 
+  /** Whether the workshop supplies the number of eligible voters. @param {Definition} value */
+  function hasElectorate({ params }) {
+    const { admission, meeting } = desk.state.workshop ?? {};
+    return admission === 'cards' || meeting?.members !== undefined || params?.eligible === 'cards';
+  }
+
   /** @param {Definition} value @param {Partial<Draft>} more */
   function newDraft(value, more) {
-    const cards = desk.state.workshop?.admission === 'cards' || value.params?.eligible === 'cards';
     return createDraft(withoutLostSource(value), {
       languages: languages(value),
       suffix: '',
-      cards,
+      cards: hasElectorate(value),
       reader: desk.i18n.lang,
       ...more,
     });
@@ -103,7 +108,8 @@ export function createEditor(desk, storage = openStorage('sawt.desk.drafts.')) {
   /** @param {string} id @returns {Draft | undefined} */
   function draftOf(id) {
     const item = desk.state.items[id],
-      own = drafts.get(id);
+      kept = drafts.get(id),
+      own = kept && !kept.cards && hasElectorate(kept.value) ? { ...kept, cards: true } : kept;
     if (own)
       return /** @type {Draft} */ (drafts.set(id, inLanguage(own, languages(own.value, own.languages.lang))).get(id));
     if (!item) return undefined;

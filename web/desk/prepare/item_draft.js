@@ -34,7 +34,7 @@ import { tidy, withText } from './texts.js';
  * @property {Values} electorate
  * @property {Record<string, string>} costs as typed, by option
  * @property {string} suffix of new ids
- * @property {boolean} cards whether a quorum counts voting cards
+ * @property {boolean} cards whether a quorum counts voting cards or the meeting's members
  * @property {string} [reader] the console's language, in which figures are read
  * @property {string | null} [after] the item that a new one follows; null at the start
  * @property {Definition} [opened] the saved definition that the draft builds on; absent for a new item

@@ -12,6 +12,7 @@ import { Conflicts } from '../editor/conflicts.jsx';
 import { wrongWords } from '../editor/mistakes.js';
 import { hasBallots } from '../state/ui.js';
 import { isSurvey } from '../survey/survey.js';
+import { draftInForce } from '../meeting/vote_rules.jsx';
 import { dependentsOf, duplicateItem, moveRow, perform, removeItem, rowsOf } from './commands.js';
 import { QUESTIONS, QUESTIONS_TITLE, build, pickIn } from './item_draft.js';
 import { KindIcon, kindName, typeOf } from './kinds.jsx';
@@ -174,7 +175,7 @@ export function ItemPanel({ draft }) {
         />
       </div>
       <div class="item-fields scroller stack" ref={fields} onKeyDown={onKeyDown}>
-        {!is_locked && <HoldSwitch vote={shown} onChange={set} />}
+        {!is_locked && <HoldSwitch vote={draftInForce(draft, desk.state)} onChange={set} />}
         {is_locked ? (
           <LockedFields item={item} />
         ) : draft.value.kind === 'vote' ? (

@@ -24,6 +24,8 @@ const ICONS = {
   number: 'M9.500 4L7.500 20M16.500 4l-2 16M4.500 9h16M3.500 15h16',
   [REASONS]: 'M4 8h6M7 5v6M14 16h6M17 4L7 20',
   sheets: 'M6 3h9l4 4v14H6zM9.500 12h6M9.500 16h6',
+  motion: 'M3 12l3 3 5-7M15 9l6 6M21 9l-6 6',
+  election: `${ring(12, 8, 4)}M4.500 20a7.500 6 0 0 1 15 0`,
   slide: 'M4 5h16v12H4zM8 9.500h8M8 13h5M12 17v3',
   swot: 'M4 4h7v7H4zM13 4h7v7h-7zM4 13h7v7H4zM13 13h7v7h-7z',
   questions: 'M4 4h16v13h-9l-4 4v-4H4zM10 8.800a2 2 0 1 1 2 2v1M12 14.200v.1',
@@ -43,6 +45,7 @@ export const typeName = (i18n, type) => i18n.t(`name_${type}`, {}, type);
 
 /** @param {I18n} i18n @param {Definition} item */
 export function kindName(i18n, item) {
+  if (item.role === 'motion' || item.role === 'election') return typeName(i18n, item.role);
   if (item.kind === 'vote') return typeName(i18n, questionType(item));
   return i18n.t({ questions: 'qa_slide', swot: 'kind_swot' }[typeOf(item)] ?? 'kind_slide');
 }

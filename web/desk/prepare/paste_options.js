@@ -1,6 +1,6 @@
 // Turns a list that was pasted into an option's row, or into the question, into rows. Pure.
 
-import { OPEN_ANSWERS, hasCosts } from '../editor/catalogue.js';
+import { OPEN_ANSWERS, YES_AND_NO, hasCosts } from '../editor/catalogue.js';
 import { withIds, withTableNumbers } from '../editor/ids.js';
 import { firstPurpose, purposeAfterChange, purposeFields } from '../editor/purpose.js';
 import { linesIn } from '../paste/cells.js';
@@ -27,17 +27,27 @@ import { ownText, tidy, withText, withTitle } from './texts.js';
 /** Working groups are shown with their ids, as table numbers. @param {string} method */
 export const optionPrefix = (method) => (method === 'sheets' ? '' : 'o');
 
-/** An anonymous vote with live results and two empty options. @param {string} method @returns {Definition} */
+/** A vote with live results and two empty options. @param {string} method @returns {Definition} */
 export const newVote = (method) => ({
   kind: 'vote',
   title: '',
   method,
   options: [1, 2].map((number) => ({ id: `${optionPrefix(method)}${number}`, text: '' })),
-  secrecy: 'pseudonymous',
   results: 'live',
   batch: 1,
   role: purposeFields(method, firstPurpose(method)).role,
   ...(purposeFields(method, firstPurpose(method)).decides === false && { decides: false }),
+});
+
+/** A motion or an election, whose results wait for the reveal. @param {string} role @returns {Definition} */
+export const newDecision = (role) => ({
+  ...newVote('plurality'),
+  ...{ role, decides: undefined, results: 'hidden', batch: undefined },
+  ...(role === 'motion' && {
+    options: YES_AND_NO.map((text, at) => ({ id: `o${at + 1}`, text })),
+    in_favour: 'o1',
+    params: { majority: '1/2' },
+  }),
 });
 
 /** Open answers start with one response each. @param {string} type of a question @returns {Definition} */

@@ -7,6 +7,7 @@ import { Segmented } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { ProjectorFrame } from '../components/projector_frame.jsx';
 import { ErrorText } from '../components/text.jsx';
+import { underMeeting } from '../meeting/rules.js';
 import { previewItem, sampleWelcome } from './sample.js';
 
 /** @typedef {import('../../shared/wire.js').Item} Item */
@@ -66,7 +67,7 @@ export function Preview({ draft }) {
   const { i18n, editor, state } = useDesk(),
     { lang, all } = draft.languages;
   const [chosen, setChosen] = useState('projector');
-  const item = useMemo(() => previewItem(draft), [draft]),
+  const item = useMemo(() => underMeeting(previewItem(draft), state.workshop), [draft, state.workshop]),
     // While a survey is open, the projector shows only how to join.
     has_phases = item.kind === 'vote' && !state.workshop?.self_paced,
     names = has_phases ? ['projector', 'result', 'phone'] : ['projector', 'phone'],

@@ -6,7 +6,7 @@ import { SelectField } from '../components/fields.jsx';
 import { Note } from '../components/text.jsx';
 import { YES_AND_NO } from '../editor/catalogue.js';
 import { isSecrecyLocked } from '../editor/draft.js';
-import { purposeFields, purposeIn, purposesFor } from '../editor/purpose.js';
+import { purposeFields, purposeIn, purposesFor, secrecyAfterChange } from '../editor/purpose.js';
 import { rolesFor } from '../editor/role.js';
 import { build, pickIn, withValue } from './item_draft.js';
 import { newRows } from './paste_options.js';
@@ -26,6 +26,7 @@ function withPurpose(draft, purpose) {
   return withValue(draft, {
     ...(needs_options && { options }),
     ...purposeFields(draft.method, purpose, options[0]?.id),
+    ...secrecyAfterChange(draft.value, purposeIn(draft.method, draft.value), purpose),
   });
 }
 
@@ -72,7 +73,13 @@ export function PurposeField({ draft }) {
           disabled={is_locked}
           value={role ?? saved?.assumed_role ?? roles[0]}
           options={roles.map((name) => [name, t(`role_${name}`)])}
-          onChange={(chosen) => set({ role: chosen, priorities: undefined })}
+          onChange={(chosen) =>
+            set({
+              role: chosen,
+              priorities: undefined,
+              ...(chosen === 'election' && { results: 'hidden', batch: undefined }),
+            })
+          }
         />
       )}
     </div>

@@ -3,9 +3,13 @@
 import { useRef } from 'preact/hooks';
 import { isSwot } from '../../shared/categories.js';
 import { Button, Choice, IconButton } from '../components/button.jsx';
+import { useDesk } from '../components/context.js';
 import { Checkbox, SelectField, TextField } from '../components/fields.jsx';
-import { CATEGORIES, ELECTORATE, SWOT_CATEGORIES } from '../editor/catalogue.js';
+import { AT_LEAST, CATEGORIES, ELECTORATE, SWOT_CATEGORIES } from '../editor/catalogue.js';
 import { fieldKey } from '../editor/mistakes.js';
+import { quorumName } from '../meeting/meeting_dialog.jsx';
+import { isDecision } from '../meeting/rules.js';
+import { majorityExample } from '../meeting/vote_rules.jsx';
 import { kindOfDraft, pickIn, rulesOf } from './item_draft.js';
 import { NumberField, useDraft } from './text_field.jsx';
 
@@ -23,15 +27,41 @@ const withChange = (rows, at, change) => rows.map((row, index) => (index === at 
 const valueOf = (draft, field) => (ELECTORATE.includes(field) ? draft.electorate : rulesOf(draft))[field.name];
 
 /** @param {I18n} i18n @param {Field} field @param {string} value */
-const choiceName = (i18n, { name, values = [] }, value) =>
-  values.includes(value) ? i18n.t(`choice_${name}_${value.replace('/', '_') || 'none'}`) : value;
+function choiceName(i18n, { name, values = [] }, value) {
+  if (name === 'quorum' && String(value) === '0') return i18n.t('choice_quorum_none');
+  if (!values.includes(value)) return value;
+  const share = value.replace(AT_LEAST, '').replace('/', '_');
+  return i18n.t(`choice_${value.startsWith(AT_LEAST) ? 'at_least' : name}_${share || 'none'}`);
+}
+
+/** Without a majority, there is nothing that it is a share of. @param {Draft} draft @param {Field} field */
+const isUnused = (draft, { name }) => name === 'majority_of' && !rulesOf(draft).majority;
+
+/** @param {{draft: Draft, field: Field, label: string, onChange: (value: string) => unknown}} props */
+function ChoiceField({ draft, field, ...own }) {
+  const desk = useDesk(),
+    { t, i18n, state } = desk,
+    value = String(valueOf(draft, field) ?? field.first),
+    usual =
+      field.name === 'quorum' &&
+      isDecision({ ...draft.value, method: draft.method }) &&
+      state.workshop?.meeting?.quorum;
+  if (isUnused(draft, field)) return null;
+  /** @type {[string, string][]} */
+  const options = [...new Set([...(field.values ?? []), ...(usual ? ['0'] : []), value])].map((each) => [
+    each,
+    usual && each === '' ? t('meeting_same', { value: quorumName(i18n, usual) }) : choiceName(i18n, field, each),
+  ]);
+  const hint = field.name === 'majority_of' && majorityExample(desk, draft);
+  return <SelectField {...own} value={value} options={options} hint={hint} />;
+}
 
 /** The fields that differ from a new vote's, in a few words. @param {I18n} i18n @param {Draft} draft @param {Field[]} fields */
 export function summaryOf(i18n, draft, fields) {
   const parts = fields.flatMap((field) => {
     const value = valueOf(draft, field),
       label = i18n.t(fieldKey(kindOfDraft(draft).ballot, field.name));
-    if (value === field.first) return [];
+    if (value === field.first || isUnused(draft, field)) return [];
     if (field.type === 'check') return [value ? label : `${label}: ${i18n.t('setting_off')}`];
     return [`${label}: ${field.type === 'choice' ? choiceName(i18n, field, value) : value || '–'}`];
   });
@@ -130,8 +160,8 @@ function Axes({ draft, value, set }) {
 
 /** @param {{draft: Draft, field: Field}} props */
 export function RuleField({ draft, field }) {
-  const { t, i18n, edit, invalid } = useDraft(draft),
-    { name, type, values = [] } = field,
+  const { t, edit, invalid } = useDraft(draft),
+    { name, type } = field,
     value = valueOf(draft, field);
   /** @param {unknown} next @param {string} [typing] */
   const set = (next, typing) =>
@@ -144,17 +174,17 @@ export function RuleField({ draft, field }) {
     );
   if (type === 'categories') return <Categories {...{ draft, value, set }} />;
   if (type === 'axes') return <Axes {...{ draft, value, set }} />;
-  const label = t(fieldKey(kindOfDraft(draft).ballot, name)),
+  const label = t(
+      name === 'seats' && draft.value.role === 'election'
+        ? 'election_seats'
+        : fieldKey(kindOfDraft(draft).ballot, name),
+    ),
     own = { label, name, 'aria-invalid': invalid(name), onChange: (/** @type {unknown} */ next) => set(next, name) };
   if (type === 'number') return <NumberField {...own} value={value} />;
   if (type === 'check') return <Checkbox label={label} data-field={name} checked={value} onChange={set} />;
   if (type === 'text') return <TextField {...own} placeholder={t('scale_label_optional')} value={value} />;
   if (type === 'lines' || type === 'bands') return <TextField {...own} rows={4} value={value} />;
-  if (type === 'choice') {
-    /** @type {[string, string][]} */
-    const options = [...new Set([...values, value])].map((each) => [each, choiceName(i18n, field, each)]);
-    return <SelectField {...own} value={value} options={options} onChange={set} />;
-  }
+  if (type === 'choice') return <ChoiceField {...own} draft={draft} field={field} onChange={set} />;
   return (
     <div class="inline-field">
       <TextField {...own} inputmode={type === 'money' ? 'decimal' : undefined} dir="ltr" value={value ?? ''} />

@@ -12,7 +12,7 @@ import { openPasteAgenda } from '../paste/agenda_dialog.jsx';
 import { isSurvey } from '../survey/survey.js';
 import { outdatedLanguages } from '../translations/outdated.js';
 import { Cached } from './cached.jsx';
-import { addReadyMade, addReasons, addSlide, addVote, moveRow, rowsOf } from './commands.js';
+import { addDecision, addReadyMade, addReasons, addSlide, addVote, moveRow, rowsOf } from './commands.js';
 import { COMMON_TYPES, KindIcon, kindName, typeName, typeOf } from './kinds.jsx';
 import { READY_MADE } from './ready_made.js';
 import { useReorder } from './use_reorder.js';
@@ -43,6 +43,9 @@ export function AddButtons({ prefix = '' }) {
   return (
     <div class="add-kinds">
       {[...COMMON_TYPES, ...(is_live ? ['sheets'] : [])].map(vote)}
+      {['motion', 'election'].map((role) =>
+        button(`add-${role}`, role, typeName(i18n, role), () => addDecision(desk, role)),
+      )}
       {button('add-reasons', REASONS, typeName(i18n, REASONS), () => addReasons(desk))}
       {button('add-slide', 'slide', i18n.t('kind_slide'), () => addSlide(desk))}
       {button('add-swot', 'swot', i18n.t('kind_swot'), () => addSlide(desk, 'swot'))}

@@ -27,6 +27,8 @@ function settingsOf({ workshop }, names) {
   const all = {
     ...fields,
     settings: { ...fields.settings, admission: workshop?.admission ?? 'open' },
+    head_count: workshop?.head_count ?? 0,
+    meeting: workshop?.meeting ?? {},
     outdated: workshop?.outdated ?? {},
     originals: workshop?.originals ?? {},
   };

@@ -15,6 +15,8 @@ import { BATCH_SIZES, isSecrecyLocked } from '../editor/draft.js';
 import { purposeIn } from '../editor/purpose.js';
 import { canBeLive, displayOf } from '../editor/result_display.js';
 import { oneLine } from '../editor/revision.js';
+import { isDecision } from '../meeting/rules.js';
+import { DraftRules, draftInForce } from '../meeting/vote_rules.jsx';
 import { linesIn } from '../paste/cells.js';
 import { ReasonsFields } from '../reasons/fields.jsx';
 import { isSurvey } from '../survey/survey.js';
@@ -37,7 +39,7 @@ const TIMER_SECONDS = [0, 30, 60, 120, 180, 300];
 const FALLBACK_BATCH = 5;
 /** The entry of the type list that shows the rare methods. */
 const MORE_METHODS = 'more';
-const DECISION_RULES = ['majority', 'seats', 'tie_break'];
+const DECISION_RULES = ['majority', 'majority_of', 'seats', 'tie_break'];
 
 /**
  * Parameters about the outcome are folded, except for the number of winners of a selection.
@@ -109,10 +111,11 @@ export function ChartField({ method, chart, onChange }) {
 /** Whether live results move with each ballot or in batches. @param {Props} props */
 function ResultsSetting({ draft }) {
   const { t, set, invalid } = useDraft(draft),
-    { workshop } = useDesk().state,
+    { state } = useDesk(),
+    { workshop } = state,
     limit = workshop?.group_limit ?? 1,
     { results, batch } = draft.value;
-  if (!canBeLive(draft.value, workshop) || draft.method === 'number') return null;
+  if (!canBeLive(draftInForce(draft, state), workshop) || draft.method === 'number') return null;
   const is_moving = results === 'live' && displayOf(build(draft).what, workshop) !== 'at_close',
     chosen = is_moving && ((batch ?? limit) === 1 ? 'every' : 'batches');
   const choices = {
@@ -154,8 +157,11 @@ function ResultsSetting({ draft }) {
 /** @param {Props & {is_weighted: boolean}} props */
 function SecrecySetting({ draft, is_weighted }) {
   const { t, set } = useDraft(draft),
-    is_locked = isSecrecyLocked(useDesk().state.items[draft.id] ?? null),
-    chosen = draft.value.secrecy ?? 'pseudonymous';
+    { state } = useDesk(),
+    is_locked = isSecrecyLocked(state.items[draft.id] ?? null),
+    vote = draftInForce(draft, state),
+    usual = isDecision(vote) && state.workshop?.meeting?.secrecy,
+    chosen = vote.secrecy ?? 'pseudonymous';
   /** @param {string} secrecy */
   function choice(secrecy) {
     const is_barred = secrecy === 'secret' && is_weighted;
@@ -174,7 +180,7 @@ function SecrecySetting({ draft, is_weighted }) {
         label={label}
         checked={secrecy === chosen}
         disabled={is_locked || is_barred}
-        onChange={() => set({ secrecy })}
+        onChange={() => set({ secrecy: secrecy === usual ? undefined : secrecy })}
       />
     );
   }
@@ -237,7 +243,8 @@ function DisplayField({ draft }) {
 
 /** @param {Props & {name: 'rules' | 'counting', fields: import('../editor/catalogue.js').Field[]}} props */
 function RuleSettings({ draft, name, fields }) {
-  const { t, i18n } = useDraft(draft);
+  const { t, i18n } = useDraft(draft),
+    members = useDesk().state.workshop?.meeting?.members;
   return (
     <Disclosure
       label={t(`setting_${name}`)}
@@ -247,7 +254,9 @@ function RuleSettings({ draft, name, fields }) {
       {fields.map((field) => (
         <RuleField key={`${draft.method}/${field.name}`} draft={draft} field={field} />
       ))}
-      {draft.cards && name === 'rules' && <p class="small soft">{t('eligible_cards')}</p>}
+      {draft.cards && name === 'rules' && (
+        <p class="small soft">{members ? t('eligible_members', { count: members }) : t('eligible_cards')}</p>
+      )}
     </Disclosure>
   );
 }
@@ -340,12 +349,16 @@ function Settings({ draft }) {
   const purpose = purposeIn(method, value),
     folded = kind.fields.filter((field) => isFolded(field, purpose)),
     // A motion has one outcome, and a tie rejects it.
-    rules = purpose === 'motion' ? folded.filter(({ name }) => name === 'majority') : folded;
+    rules = purpose === 'motion' ? folded.filter(({ name }) => name.startsWith('majority')) : folded;
   return (
     <>
       {kind.fields.map(
         (field) => !folded.includes(field) && <RuleField key={`${method}/${field.name}`} draft={draft} field={field} />,
       )}
+      {value.role === 'election' && method === 'plurality' && rulesOf(draft).seats > 1 && (
+        <p class="small soft">{t('election_one_vote', { type: t('name_approval') })}</p>
+      )}
+      <DraftRules draft={draft} />
       <div>
         <SecrecySetting draft={draft} is_weighted={is_weighted} />
         <WeightSetting draft={draft} />
@@ -406,7 +419,13 @@ export function VoteFields({ draft }) {
         onPaste={onPaste}
       />
       {is_number && <UnitField draft={draft} />}
-      {has_options && <Rows draft={draft} list="options" label={t('conflict_options')} />}
+      {has_options && (
+        <Rows
+          draft={draft}
+          list="options"
+          label={t(value.role === 'election' ? 'election_candidates' : 'conflict_options')}
+        />
+      )}
       {((has_options && method !== 'sheets') || value.decides) && <PurposeField draft={draft} />}
       <Cached by={[settings, method, rules, electorate, languages, items, workshop]}>
         {() => <Settings draft={draft} />}

@@ -4,6 +4,7 @@ import { isWeighted } from '../../shared/result_status.js';
 import { useDesk } from '../components/context.js';
 import { Checkbox } from '../components/fields.jsx';
 import { withWeightProtection } from '../editor/result_display.js';
+import { build } from './item_draft.js';
 import { useDraft } from './text_field.jsx';
 
 /** @param {{draft: import('./item_draft.js').Draft}} props */
@@ -16,12 +17,13 @@ export function WeightSetting({ draft }) {
   if (has_own || ['sheets', 'number'].includes(draft.method) || !isWeighted({ params: {} }, groups)) return null;
   /** @type {Definition} */
   const { results, batch } = withWeightProtection({ ...draft.value, method: draft.method, params: others }, { groups });
+  const counts_people = build(draft).what.params.majority_of !== undefined;
   return (
     <Checkbox
       act="toggle-weights"
       label={t('weight_this_vote')}
-      checked={group_weights === undefined}
-      disabled={draft.value.secrecy === 'secret'}
+      checked={group_weights === undefined && !counts_people}
+      disabled={draft.value.secrecy === 'secret' || counts_people}
       onChange={(is_on) =>
         set(is_on ? { params: others, results, batch } : { params: { ...others, group_weights: {} } })
       }

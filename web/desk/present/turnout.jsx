@@ -7,6 +7,7 @@ import { secrecyOf } from '../../shared/secrecy.js';
 import { tallyOf } from '../../shared/store.js';
 import { useDesk } from '../components/context.js';
 import { Meter, Note, UserText } from '../components/text.jsx';
+import { QuorumStatus } from '../meeting/vote_rules.jsx';
 import { missingWords, turnoutOf } from '../state/turnout.js';
 import { viewedRound } from '../state/ui.js';
 import { verbOf } from '../state/verbs.js';
@@ -32,6 +33,7 @@ export function Turnout({ vote }) {
         {turnout && <Meter value={turnout.voted} max={turnout.of} />}
         {turnout?.channels && <Note class="small" data-part="channels" text={channelWords(i18n, turnout.channels)} />}
         {turnout && vote.status === 'open' && <p class="soft small">{missingWords(i18n, vote, turnout)}</p>}
+        {turnout && viewedRound(vote, ui) === vote.round && <QuorumStatus vote={vote} voted={turnout.voted} />}
         {is_frozen && (
           <p class="small late" data-since={since}>
             {t('frozen_now')} · {since > 0 ? t('since', { n: since }) : t('since_none')}

@@ -11,6 +11,7 @@ import { Conflicts } from '../editor/conflicts.jsx';
 import { headDraft } from '../editor/head_draft.js';
 import { randomSuffix } from '../editor/ids.js';
 import { isEqual } from '../editor/merge_edit.js';
+import { MeetingButton } from '../meeting/meeting_dialog.jsx';
 import { QUESTIONS_MAX, isSurvey, surveyQuestions, unfitForSurvey } from '../survey/survey.js';
 import { settingsEdit, weightProtectionChanges, wordLanguageChanges } from './settings_edit.js';
 import { WorkshopFields } from './workshop_fields.jsx';
@@ -108,6 +109,9 @@ function SettingsDialog({ opened, kept, suffix }) {
           code={desk.code}
           occupied={(state.room.groups ?? []).flatMap(({ id, voters }) => (id && voters > 0 ? [id] : []))}
         />
+        <div>
+          <MeetingButton />
+        </div>
         <div>
           <Checkbox
             data-field="self-paced"

@@ -2,6 +2,7 @@
 
 import { Banner } from '../components/banner.jsx';
 import { useDesk } from '../components/context.js';
+import { UnfilledSeats } from '../meeting/unfilled_seats.jsx';
 import { lockButton } from '../present/actions.js';
 import { SourceWarning } from '../present/source_warning.jsx';
 import { Warning } from '../present/warning.jsx';
@@ -32,6 +33,7 @@ export function Banners() {
         )}
         <Joining />
         <CutOff />
+        <UnfilledSeats />
         {leftOpen(state).map((item) => (
           <StillOpen key={item.id} item={item} />
         ))}

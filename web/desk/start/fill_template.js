@@ -1,4 +1,4 @@
-// Puts the question, options and number of voters from the start page into a template's first item. Pure.
+// Puts the question and options from the start page into a template's first item, and the members into its meeting. Pure.
 
 import { westernDigits } from '../../shared/numbers.js';
 import { OPTIONS_MAX } from '../editor/draft.js';
@@ -34,16 +34,13 @@ export function fillTemplate({ agenda, fields }, typed) {
     skipped = all.filter(({ left }) => left !== '' && !(left === 'heading' && question));
     if (typeof first.params?.seats === 'number') first.params = { ...first.params, seats: adoptedCount(lines.length) };
   }
-  if (fields.includes('eligible') && typed.cards) {
-    first.params = { ...first.params, eligible: 'cards' };
-    const settings = { ...agenda.settings, admission: 'cards' };
-    return { agenda: { ...agenda, settings, items: [first, ...agenda.items.slice(1)] } };
-  }
-  if (fields.includes('eligible')) {
-    const eligible = Number(westernDigits(typed.eligible.trim()));
-    if (!(Number.isInteger(eligible) && eligible >= 1 && eligible <= ELIGIBLE_MAX))
-      return { agenda, wrong: { at: 'eligible', key: 'start_eligible_wrong' } };
-    first.params = { ...first.params, eligible };
-  }
-  return { agenda: { ...agenda, items: [first, ...agenda.items.slice(1)] }, skipped };
+  const filled = { ...agenda, items: [first, ...agenda.items.slice(1)] };
+  if (!fields.includes('eligible')) return { agenda: filled, skipped };
+  // Without a number, the valid cards are the members.
+  const members =
+    typed.cards && typed.eligible.trim() === '' ? undefined : Number(westernDigits(typed.eligible.trim()));
+  if (members !== undefined && !(Number.isInteger(members) && members >= 1 && members <= ELIGIBLE_MAX))
+    return { agenda, wrong: { at: 'eligible', key: 'start_eligible_wrong' } };
+  const admission = typed.cards && { settings: { ...agenda.settings, admission: 'cards' } };
+  return { agenda: { ...filled, meeting: { ...agenda.meeting, members }, ...admission }, skipped };
 }

@@ -254,18 +254,16 @@ function TemplateFields({ template: { agenda, fields }, draft, onChange }) {
   };
   return (
     <div class="stack">
-      {fields
-        .filter((name) => name !== 'eligible' || !draft.cards)
-        .map((name) => (
-          <TextField
-            key={name}
-            label={i18n.t(`start_${name}`)}
-            name={name}
-            value={draft[name]}
-            onChange={(value) => onChange({ [name]: value })}
-            {...attributes[name]}
-          />
-        ))}
+      {fields.map((name) => (
+        <TextField
+          key={name}
+          label={i18n.t(`start_${name}`)}
+          name={name}
+          value={draft[name]}
+          onChange={(value) => onChange({ [name]: value })}
+          {...attributes[name]}
+        />
+      ))}
       {fields.includes('eligible') && (
         <Checkbox
           label={i18n.t('start_cards')}

@@ -2,7 +2,7 @@ import { badgeText, secrecyOf } from '../../shared/secrecy.js';
 import { showsCheckCode } from '../../shared/purpose.js';
 import { coverageText } from '../../shared/result_status.js';
 import { useProjector } from '../context.js';
-import { factsOf } from '../facts.js';
+import { factsOf, pendingQuorumText } from '../facts.js';
 import { statusOf } from '../heading.js';
 import { Countdown } from './countdown.jsx';
 import { Logos } from './logos.jsx';
@@ -16,6 +16,7 @@ function VoteStatus({ scene, state, since }) {
   const { item, round, status, view, tally } = scene,
     { text, is } = statusOf(i18n, scene),
     secrecy = badgeText(i18n, item),
+    quorum = pendingQuorumText(i18n, scene, state, since),
     has_chart = status !== 'waiting' && ['results', 'closed', 'groups'].includes(view),
     coverage = has_chart && item && tally && coverageText(i18n, state, item, tally, tally.ballots + since);
   return (
@@ -35,6 +36,7 @@ function VoteStatus({ scene, state, since }) {
         </p>
       )}
       {has_chart && <Turnout scene={scene} state={state} since={since} size="line" />}
+      {quorum && <p data-fact="quorum-needed">{quorum}</p>}
       {factsOf(i18n, scene).map(({ key, text: fact, alarm, hidden }) => (
         <p key={key} hidden={hidden} data-fact={key} data-alarm={alarm ? '' : undefined}>
           {fact}

@@ -34,7 +34,6 @@ test('a pasted list becomes an item of the agenda', () => {
     params: {},
     results: 'live',
     batch: 1,
-    secrecy: 'pseudonymous',
     decides: false,
     options: [
       { id: 'o1', text: 'One' },
@@ -70,7 +69,6 @@ test('the rules of each method, and what is wrong with them', () => {
       params: { max_words: 3, merge_ta_marbuta: true },
       results: 'live',
       batch: 1,
-      secrecy: 'pseudonymous',
     },
     'words have no options',
   );
