@@ -75,6 +75,7 @@ test('agenda fields', () => {
       '## Top level',
       '## Groups',
       '## Settings',
+      '## Meeting',
       '## Reviews',
       '## Letterhead',
       '## Branding',
