@@ -4,8 +4,11 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { definitionOf } from '../../web/desk/editor/item_definition.js';
+import { displayedRounds } from '../../web/records/displayed_rounds.js';
 import { compareRounds } from '../../web/recount/compare.js';
+import { compareDisplayed } from '../../web/recount/compare_displayed.js';
 import { replay } from '../../web/recount/replay.js';
+import { empty, reduce } from '../../web/shared/store.js';
 import { cardCodes } from '../browser/room/audience.mjs';
 import { agendaOf, poll } from '../support/agenda.mjs';
 import { Voter, connect } from '../support/client.mjs';
@@ -21,10 +24,10 @@ const twoThirdsOf = (majority_of) =>
 const ballots = (marks) => [...marks].map((choice) => (choice === '-' ? {} : { choice }));
 const open = (t, agenda, people = 12) => StrategyDay.open(t, { meeting, ...agenda }, Array(people).fill(null));
 
-async function itemsOf({ running }) {
+async function welcomeOf({ running }) {
   const staff = await connect(running, { role: 'facilitator', key: running.keys.facilitator });
   staff.close();
-  return staff.welcome.workshop.items;
+  return staff.welcome;
 }
 
 /** The secrecy of each vote and the decision of each round, which the recount must find too. */
@@ -32,7 +35,13 @@ async function outcomesOf(day) {
   const results = await day.running.results(),
     book = replay(String(await day.file('log.jsonl')));
   assert.deepEqual([book.refusals, compareRounds(book, results).flatMap((one) => one.differences)], [[], []]);
-  const secrecies = (await itemsOf(day)).map(({ secrecy }) => secrecy);
+  const welcome = await welcomeOf(day),
+    verified = compareDisplayed(book, results, displayedRounds(reduce(empty, welcome)));
+  assert.deepEqual(
+    verified.flatMap((one) => one.differences),
+    [],
+  );
+  const secrecies = welcome.workshop.items.map(({ secrecy }) => secrecy);
   assert.deepEqual(
     [...book.items.values()].map(({ secrecy }) => secrecy),
     secrecies,
@@ -64,7 +73,7 @@ test('prepared and added decisions and runoffs follow the rules; polls and overr
   ]);
   assert.match(await minutesOf(day), /For “runoff”, “added”, the quorum was not reached/);
 
-  const added = (await itemsOf(day)).at(-1),
+  const added = (await welcomeOf(day)).workshop.items.at(-1),
     saved = definitionOf(added);
   assert.deepEqual([added.params, added.results], [{ eligible: 16, quorum: '1/2' }, 'hidden']);
   assert.deepEqual([saved.params, saved.secrecy], [{}, undefined]);
