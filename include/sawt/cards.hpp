@@ -26,6 +26,9 @@ struct voting_card {
 
     // The participants who held it before, each with the entry that ended their claim.
     std::vector<std::pair<std::string, entry_number>> earlier_holders{};
+
+    bool is_on_paper = false;       // its holder hands in paper ballots, and is present even without a claim
+    entry_number mode_changed = 0;  // the entry that last changed `is_on_paper`
 };
 
 struct card_totals {
@@ -43,6 +46,9 @@ public:
     const voting_card* find(std::uint32_t number) const;
     const card_totals& totals() const { return totals_; }
 
+    // The cards that were claimed at least once, or are valid and on paper.
+    std::uint64_t present() const;
+
     // The valid card that this participant holds, or null.
     const voting_card* held_by(const std::string& participant) const;
 
@@ -53,8 +59,8 @@ public:
     // opened then, under other pseudonyms, so the present holder may not.
     static bool is_too_late(const voting_card& card, entry_number opened);
 
-    // For the commands `cards`, `reissue` and `revoke`. Apply only what check accepts. Returns the participant who lost
-    // the card, or "".
+    // For the commands `cards`, `reissue`, `revoke` and `card_mode`. Apply only what check accepts. Returns the
+    // participant who lost the card, or "".
     std::optional<refusal> check(const act& command) const;
     std::string apply(const act& command, entry_number entry);
 

@@ -6,12 +6,13 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 
 namespace sawt {
 
-enum class attendance_basis : std::uint8_t { devices, devices_and_hands, cards, head_count };
+enum class attendance_basis : std::uint8_t { devices, devices_and_hands, cards, head_count, devices_and_paper };
 
 struct workshop_attendance {
     std::uint64_t people = 0;
@@ -24,6 +25,10 @@ struct workshop_attendance {
 };
 
 workshop_attendance attendance_of(const workshop& state);
+
+// The most people who can be present in the current round of a vote that uses paper, without raised hands. Connections
+// do not tell, because the owner of an idle phone may have handed in a paper. Nothing for any other round.
+std::optional<attendance> present_with_paper(const workshop& state, const item_state& vote);
 
 // Who the ballots of a round are measured against.
 enum class turnout_basis : std::uint8_t {

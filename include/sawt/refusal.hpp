@@ -37,6 +37,7 @@ enum class reason : std::uint8_t {
     card_revoked,
     card_too_late,
     too_many_cards,
+    on_paper,
 };
 
 // "unknown-item", "not-a-vote", …

@@ -17,6 +17,7 @@ nlohmann::json card_view(const voting_card& card, const core::identity& identiti
     nlohmann::json view{{"card", card.number}, {"generation", card.generation}, {"state", state},
         {"code", identities.card_code(card.number, card.generation)}};
     if (!card.group.empty()) view["group"] = card.group;
+    if (card.is_on_paper) view["on_paper"] = true;
     if (card.claimed_at != 0) view["claimed_at"] = card.claimed_at * 1000;
     if (!url.empty()) view["qr"] = qr_json(url + "#card=" + view["code"].get<std::string>());
     return view;

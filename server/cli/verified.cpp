@@ -86,7 +86,8 @@ void print_round(std::ostream& to, const workshop& state, const item_state& it, 
     to << ", " << to_text(round.status);
     if (!round.check.empty()) to << ", check code " << round.check;
     to << "\n    " << plural(counted.cast.ballots, "ballot", "ballots") << ": " << counted.cast.counted()
-       << " counted, " << counted.cast.empty << " empty";
+       << " counted, " << counted.cast.empty - counted.cast.spoiled << " empty";
+    if (counted.cast.spoiled > 0) to << ", " << counted.cast.spoiled << " spoiled";
     if (counted.cast.superseded > 0)
         to << "; " << counted.cast.superseded << " replaced by a later ballot from the same voter";
     to << "\n";

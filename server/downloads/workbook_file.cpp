@@ -51,6 +51,7 @@ workbook_file::workbook_file(const exporting::minutes& told, const exporting::lo
 }
 
 void workbook_file::add(const exporting::log_row& row) {
+    for (const exporting::log_row& paper : row.papers) add(paper);
     if (!row.is_cast()) return;
     if (last_rows_.back() == rows_max_) {
         rows_.emplace_back(deflated_text::effort::fast);

@@ -2,6 +2,7 @@
 
 #include "server/core/refusal_text.hpp"
 #include "server/disclosure/rules.hpp"
+#include "server/record/state/pile_commands.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -41,6 +42,7 @@ std::optional<refusal> admission::check_voter(const member& who, const item_stat
     if (card == nullptr)
         return refusal{
             state_.participants().contains(participant) ? reason::card_revoked : reason::card_needed, "", {}};
+    if (vote != nullptr && votes_on_paper(*vote, *card)) return refusal{reason::on_paper, "", {}};
     if (vote != nullptr && disclosure::is_too_late_for(*vote, *card)) return refusal{reason::card_too_late, "", {}};
     return std::nullopt;
 }

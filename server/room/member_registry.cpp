@@ -93,7 +93,20 @@ bool member_registry::leave(member_id who) {
     count_out(who, found->second);
     members_.erase(found);
     if (walls_.erase(who) > 0) tell_walls();
+    if (work_.contains(who)) note_work(who, std::nullopt);
     return true;
+}
+
+void member_registry::note_work(member_id who, std::optional<disclosure::work_report> work) {
+    constexpr std::size_t reports_max = 30;  // keeps the message `room` small
+    // A page that has reconnected replaces what its lost connection reported.
+    std::erase_if(work_, [&](const auto& one) { return one.first == who || (work && one.second.page == work->page); });
+    if (work && work_.size() < reports_max) {
+        work->role = core::to_text(at(who).as);
+        work_.emplace(who, *std::move(work));
+    }
+    here_.work.clear();
+    for (const auto& [id, report] : work_) here_.work.push_back(report);
 }
 
 member* member_registry::find(member_id id) {
@@ -381,11 +394,15 @@ event member_registry::with_heads(event decided) {
     const bool is_current = it != nullptr && !it->rounds.empty() && done->round.value_or(0) == it->now().number;
     if (!is_current || it->now().status != item_status::open) return decided;
     done->voters = heads_in(*it);
+    if (auto people = present_with_paper(state_, *it);
+        people && (it->now().paper == paper_mode::only || !done->voters || done->voters->all > people->all))
+        done->voters = std::move(people);
     // Those who left before it was reopened could vote too.
     if (const auto& earlier = it->now().could_vote_earlier; earlier && done->voters && earlier->all > done->voters->all)
         done->voters = attendance{earlier->all, earlier->by_group};
     // In a survey, people come and go as they like. A table's projects are written by one of its members.
     if (state_.plan().rules.self_paced || is_by_tables(it->plan)) return decided;
+    if (it->now().paper == paper_mode::only) return decided;
     std::uint64_t lost = 0;
     for (auto& [participant, who] : cut_off_)
         if (state_.participants().contains(core::to_text(participant)) && !has_voted(who, *it)) ++lost;

@@ -35,14 +35,36 @@ void secret_rounds::propose_sealed(member_id who, const core::pseudonym& caster,
     const item_state& it = *state_.find(cast.item);
     const auto key = keys_.find({cast.item, cast.round});
     if (key == keys_.end()) return members_.refuse(who, ballot->what(), {reason::not_saving, "", {}});
-    core::sealing_nonce nonce;
-    const random_bytes first = out_.random(), second = out_.random();
-    std::copy(first.begin(), first.end(), nonce.begin());
-    std::copy_n(second.begin(), nonce.size() - first.size(), nonce.begin() + first.size());
+    const core::sealing_nonce nonce = new_nonce();
     flight& sealed = pending_.propose(
         log::keyed(core::seal(it.plan, cast, std::move(once), key->second, nonce)), who, it.now().opened_at);
     sealed.asked = ballot;
     sealed.caster = caster;
+}
+
+core::sealing_nonce secret_rounds::new_nonce() {
+    core::sealing_nonce nonce;
+    const random_bytes first = out_.random(), second = out_.random();
+    std::copy(first.begin(), first.end(), nonce.begin());
+    std::copy_n(second.begin(), nonce.size() - first.size(), nonce.begin() + first.size());
+    return nonce;
+}
+
+// Each paper gets a random id, so that its code does not tell it from a phone's ballot after the close.
+bool secret_rounds::seal_papers(act& command) {
+    if (command.papers.empty()) return true;
+    const item_state& it = *state_.find(command.item);
+    if (!it.now().is_sealed) return true;
+    const auto key = keys_.find({command.item, it.now().number});
+    if (key == keys_.end()) return false;
+    for (std::size_t i = 0; i < command.papers.size(); ++i) {
+        paper_ballot& paper = command.papers[i];
+        const ballot_cast cast{core::to_text(out_.random()), command.item, it.now().number,
+            voter_of_paper(command.pile, i), "", "paper", paper.ballot};
+        paper.sealed = core::seal(it.plan, cast, "", key->second, new_nonce()).sealed;
+        paper.ballot.clear();
+    }
+    return true;
 }
 
 // A secret round opens once its key is on the disk, so that what is acknowledged can be read after any crash. Until

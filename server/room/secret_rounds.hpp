@@ -35,6 +35,9 @@ public:
     void propose_sealed(member_id who, const core::pseudonym& caster, const std::shared_ptr<const keyed_event>& ballot,
         const std::string& secret);
 
+    // Encrypts the papers of a pile in a secret vote, and leaves any other command alone. False if the key is missing.
+    bool seal_papers(act& command);
+
     void note_landed(const flight& landed);
     void note_opening(const applied& did);
     bool opens_by(const flight& what, const log::place& at, const applied& did, std::int64_t now_ms);
@@ -51,6 +54,7 @@ private:
         std::optional<std::pair<flight, log::place>> closed_by;  // answered when there is a result
     };
 
+    core::sealing_nonce new_nonce();
     void has_landed(const ballot_opened& one, std::int64_t now_ms);
     bool is_spare(const core::round_id& key) const;
 

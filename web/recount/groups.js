@@ -2,7 +2,7 @@
 
 import { addTo, ballotsByGroup, membersOf } from './attendance.js';
 import { exact, own } from './numbers.js';
-import { handsOf, total } from './round.js';
+import { handsOf, papersOf, total } from './round.js';
 
 const MINUTE_MS = 60_000;
 
@@ -44,6 +44,9 @@ export function orderAtOpen(context, item, at) {
 
 /** @param {Context} context @param {Item} item */
 export function orderAtClose(context, item) {
+  const round = item.rounds[item.rounds.length - 1];
+  if (isUnsettled(context) && hasGroupResults(context, item) && papersOf(round) > 0)
+    updateOrder(context, [...round.ballots.values()], 1);
   if (isUnsettled(context) && hasGroupResults(context, item))
     updateOrder(context, membersOf(context), context.is_survey ? 1 : 2);
 }

@@ -1,5 +1,7 @@
 #include "server/export/content/chronicle.hpp"
 
+#include <sawt/participation.hpp>
+
 #include <algorithm>
 
 namespace sawt::exporting {
@@ -95,9 +97,12 @@ std::uint64_t chronicle::checked_in_without_card() const {
     std::uint64_t people = 0;
     for (const auto& [number, holder] : card_holders_)
         if (const voting_card* card = state_.cards().find(number);
-            holder.is_checked_in && card != nullptr && card->claimed_at == 0)
+            holder.is_checked_in && card != nullptr && card->claimed_at == 0 && !card->is_on_paper)
             ++people;
-    return people;
+    // A paper-only round has counted some of them already.
+    const std::uint64_t recorded = attendance_of(state_).recorded;
+    const std::uint64_t on_paper = state_.has_cards() ? recorded - std::min(recorded, state_.cards().present()) : 0;
+    return people - std::min(people, on_paper);
 }
 
 void chronicle::remember_act(const entry& what, const act& done, const applied& did) {

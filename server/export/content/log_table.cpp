@@ -140,6 +140,7 @@ void log_table::read_opened(const ballot_opened& one, log_row& into) const {
     const reading read = read_as_written(plan, one.ballot);
     into.state = read.is == standing::blank ? "abstained" : read.is == standing::invalid ? "invalid" : "counted";
     if (of_.state().find(one.item)->round(one.round)->is_mistyped(one.ballot)) into.state = "invalid";
+    if (of_.state().find(one.item)->round(one.round)->is_spoiled(one.ballot)) into.state = "spoiled";
     tell_choices(plan, read, into);
 }
 
@@ -164,6 +165,31 @@ void log_table::read_hands(const act& done, log_row& into) const {
     into.choices = std::string(meant->text.in(language_)) + " = " + count;
     into.numbers.assign(1, std::vector<std::string>(options.size()));
     into.numbers.front()[static_cast<std::size_t>(meant - options.begin())] = count;
+}
+
+// The papers of a secret vote get their rows when they are decrypted, like its other ballots.
+void log_table::read_papers(const act& command, log_row& into) const {
+    into.channel = "paper";
+    into.voter = command.pile;
+    into.choices = command.state.value_or("");
+    const item_state* it = of_.state().find(into.item);
+    const vote_round* round = it == nullptr ? nullptr : it->round(into.round);
+    const paper_pile* pile = round == nullptr ? nullptr : round->pile(command.pile);
+    if (pile == nullptr || pile->entry != into.entry || pile->state != pile_state::added || round->is_sealed) return;
+    std::vector<log_row> rows(command.papers.size(), into);
+    for (std::size_t i = 0; i < rows.size(); ++i) {
+        const paper_ballot& paper = command.papers[i];
+        const reading read = read_as_written(it->plan, paper.ballot);
+        log_row& row = rows[i];
+        row.event = "ballot";
+        row.voter = voter_of_paper(command.pile, i);
+        row.group = shown_group(into.item, paper.group);
+        row.state = read.is == standing::blank ? "abstained" : "counted";
+        if (round->is_spoiled(paper.ballot)) row.state = "spoiled";
+        row.choices.clear();
+        tell_choices(it->plan, read, row);
+    }
+    into.papers = std::move(rows);
 }
 
 log_row log_table::read(std::string_view line) const {
@@ -213,6 +239,8 @@ log_row log_table::read(std::string_view line) const {
         }
     }
     row.group = shown_group(row.item, row.group);
+    if (const auto* done = std::get_if<act>(&what->what); done != nullptr && done->what == deed::pile)
+        read_papers(*done, row);
     return row;
 }
 

@@ -39,6 +39,7 @@ struct log_row {
     std::string annulled;                           // what of its round is void, and why
     std::string verdict;                            // what a vote came to, where it was closed for good
     std::vector<std::vector<std::string>> numbers;  // [axis][option], as ballot_numbers; empty but for ballots
+    std::vector<log_row> papers{};                  // the ballots of a pile that counts, which follow its row
 
     bool is_cast() const { return event == "ballot" || event == "hands"; }
 
@@ -82,6 +83,7 @@ private:
     void read_sealed(const ballot_sealed& cast, log_row& into) const;
     void read_opened(const ballot_opened& one, log_row& into) const;
     void tell_choices(const item& plan, const reading& read, log_row& into) const;
+    void read_papers(const act& command, log_row& into) const;
     void read_hands(const act& done, log_row& into) const;
 
     const chronicle& of_;

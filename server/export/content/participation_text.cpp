@@ -7,8 +7,8 @@
 namespace sawt::exporting::content {
 
 std::string attendance_figure(const voice& in, const workshop_attendance& attendance) {
-    constexpr std::array bases{
-        words::attendance_devices, words::attendance_hands, words::attendance_cards, words::attendance_head_count};
+    constexpr std::array bases{words::attendance_devices, words::attendance_hands, words::attendance_cards,
+        words::attendance_head_count, words::attendance_paper};
     return in.number(attendance.people) + " (" + std::string(in(bases.at(static_cast<std::size_t>(attendance.basis)))) +
         ")";
 }
@@ -16,6 +16,8 @@ std::string attendance_figure(const voice& in, const workshop_attendance& attend
 std::string attendance_sentences(const voice& in, const workshop_attendance& attendance, utc_seconds day) {
     std::string met = in(words::summary_met, rational(attendance.people), in.date(day));
     if (attendance.basis == attendance_basis::cards || attendance.basis == attendance_basis::head_count) return met;
+    if (attendance.basis == attendance_basis::devices_and_paper)
+        return met + " " + std::string(in(words::summary_by_paper));
     const bool has_hands = attendance.basis == attendance_basis::devices_and_hands;
     return met + " " + std::string(in(has_hands ? words::summary_by_hands : words::summary_by_device));
 }
@@ -52,6 +54,7 @@ std::string turnout_text(const voice& in, const decision& of) {
 }
 
 std::string_view turnout_basis_text(const voice& in, const decision& of) {
+    if (of.basis == turnout_basis::present && of.by_channel.paper > 0) return in(words::basis_present_paper);
     if (of.basis == turnout_basis::present && of.by_channel.hands > 0) return in(words::basis_present_hands);
     constexpr std::array bases{
         words::basis_present, words::basis_joined, words::basis_eligible, words::basis_cards, words::basis_groups};
@@ -59,7 +62,7 @@ std::string_view turnout_basis_text(const voice& in, const decision& of) {
 }
 
 std::string channels_text(const voice& in, const channels& by) {
-    if (by.hands + by.tablet == 0) return {};
+    if (by.hands + by.tablet + by.paper == 0) return {};
     std::string text;
     const auto add = [&](std::uint64_t count, const std::string& part) {
         if (count > 0) text.append(text.empty() ? "" : " · ").append(part);
@@ -67,6 +70,7 @@ std::string channels_text(const voice& in, const channels& by) {
     add(by.phone, in(words::channel_phone, rational(by.phone)));
     add(by.hands, in(words::channel_hands, rational(by.hands)));
     add(by.tablet, in(words::channel_tablet, in.number(by.tablet)));
+    add(by.paper, in(words::channel_paper, in.number(by.paper)));
     return text;
 }
 

@@ -22,7 +22,7 @@ using vote_log_figures = std::vector<std::optional<double>>;
 
 struct vote_log_row {
     // `adjustment` is what the withheld weights of small groups add to the totals.
-    enum class kind : std::uint8_t { ballot, abstention, invalid, hands, adjustment };
+    enum class kind : std::uint8_t { ballot, abstention, invalid, hands, adjustment, spoiled };
 
     kind is = kind::ballot;
     std::uint64_t number = 0;  // from 1; 0 for hands and adjustment

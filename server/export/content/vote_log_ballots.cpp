@@ -69,7 +69,8 @@ void vote_log_ballots::collect(const chronicle& replayed) {
         std::string label =
             round_.is_sealed ? std::string(voter.substr(0, voter.find('+'))) : voter_label(in_, who.name, who.card);
         if (round_.is_sealed && !disclosure::lists_receipt_codes(vote_)) label.clear();
-        ballots_.push_back({is, who.name.empty() ? who.card : 0, std::move(label), &known->second, from});
+        ballots_.push_back({is, who.name.empty() ? who.card : 0, std::move(label), &known->second, from,
+            is == standing::blank && round_.is_spoiled(kept.ballot)});
     });
     for (const auto& [option, count] : round_.hands) {
         const reading raised = vote_.rule->read({{"choice", option}});
@@ -112,6 +113,7 @@ void vote_log_ballots::add_up() {
 void vote_log_ballots::sort() {
     std::ranges::sort(ballots_, [](const ballot& left, const ballot& right) {
         if (left.is != right.is) return left.is < right.is;
+        if (left.is_spoiled != right.is_spoiled) return right.is_spoiled;
         if (left.card != right.card) return left.card < right.card;
         if (left.label != right.label) return left.label < right.label;
         if (left.weight() != right.weight()) return left.weight() > right.weight();
@@ -155,6 +157,7 @@ vote_log_figures vote_log_ballots::values_of(const marks& says) const {
 }
 
 vote_log_row vote_log_ballots::row_of(const ballot& one) const {
+    if (one.is_spoiled) return {vote_log_row::kind::spoiled};
     if (one.from == nullptr)
         return {one.is == standing::blank ? vote_log_row::kind::abstention : vote_log_row::kind::invalid};
     vote_log_row row{.weight = one.weight(), .values = values_of(one.read->says)};

@@ -35,6 +35,7 @@ private:
         std::string label;
         const reading* read;
         const group* from;  // null unless it is counted
+        bool is_spoiled;
 
         std::optional<double> weight() const { return from == nullptr ? std::nullopt : from->shown_weight; }
     };

@@ -94,6 +94,7 @@ std::string csv_line(const log_table& of, const log_row& row, char separator) {
             text.append(row.number(axis, option));  // whole, so it needs no point of any language
         }
     text.append("\r\n");
+    for (const log_row& paper : row.papers) text.append(csv_line(of, paper, separator));
     return text;
 }
 

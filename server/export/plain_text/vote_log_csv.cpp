@@ -60,7 +60,7 @@ public:
 private:
     // Long texts are written once: the round's note on its first line, and the choices on the ballot's.
     void add_row(const decision& vote, const vote_log_row& row, vote_log_line& line) {
-        constexpr std::array types{"ballot", "abstention", "invalid", "hands", "adjustment"};
+        constexpr std::array types{"ballot", "abstention", "invalid", "hands", "adjustment", "spoiled"};
         line.type = types.at(static_cast<std::size_t>(row.is));
         line.ballot = row.number == 0 ? "" : std::to_string(row.number);
         line.weight = figure(row.weight);

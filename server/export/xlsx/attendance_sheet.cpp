@@ -91,7 +91,7 @@ std::vector<attendance_line> attendance_lines(const exporting::voice& in, const 
         const auto holder = of.participants().find(card.holder);
         const std::string& group = holder == of.participants().end() ? card.group : holder->second.group;
         lines.push_back({card.number, group.empty() ? "" : exporting::group_name(in, of.plan(), group),
-            card.claimed_at != 0, card.is_revoked});
+            card.claimed_at != 0 || card.is_on_paper, card.is_revoked});
     }
     return lines;
 }

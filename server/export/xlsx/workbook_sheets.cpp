@@ -108,7 +108,13 @@ void workbook::inside::write_decisions() {
         say(std::string(status_name(in, one.status)));
         when(one.opened);
         when(one.closed);
-        for (const char* member : {"empty", "invalid", "counted", "superseded"}) counted(member);
+        if (const std::uint64_t spoiled = one.ballots_that_are("spoiled"); spoiled > 0) {
+            count(one.ballots_that_are("empty"));
+            count(one.ballots_that_are("invalid") + spoiled);
+        } else {
+            for (const char* member : {"empty", "invalid"}) counted(member);
+        }
+        for (const char* member : {"counted", "superseded"}) counted(member);
         count(one.refused_ballots());
         counted("weight");
         say(void_text(in, one));

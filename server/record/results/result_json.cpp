@@ -14,6 +14,7 @@ json turnout_json(const turnout& cast, const electorate& entitled) {
     json object{{"ballots", exact_json(cast.ballots)}, {"empty", exact_json(cast.empty)},
         {"invalid", exact_json(cast.invalid)}, {"counted", exact_json(cast.counted())},
         {"weight", exact_json(cast.weight)}};
+    if (cast.spoiled > 0) object["spoiled"] = exact_json(cast.spoiled);
     if (cast.superseded > 0) object["superseded"] = exact_json(cast.superseded);
     if (entitled.eligible) {
         const rational share(cast.ballots, *entitled.eligible);

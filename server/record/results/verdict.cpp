@@ -55,6 +55,7 @@ public:
             says_.best = rational(round_.by_voter().size() - round_.excluded.size());
             return as(verdict::kind::withheld);
         }
+        // Projects that were typed from paper are a result, although no working group sent a ballot.
         if (round_.paper == paper_mode::only && !round_.edits.empty()) return as(verdict::kind::opinion);
         if (cast_.counted() == 0 && round_.flip_chart.empty()) return as(verdict::kind::empty);
         if (!decides(vote_)) return as(verdict::kind::opinion);

@@ -16,6 +16,13 @@ const voting_card* card_registry::held_by(const std::string& participant) const 
     return found == holders_.end() ? nullptr : find(found->second);
 }
 
+std::uint64_t card_registry::present() const {
+    const auto is_only_on_paper = [](const voting_card& card) {
+        return card.is_on_paper && !card.is_revoked && card.holder.empty() && card.earlier_holders.empty();
+    };
+    return totals_.claimed + static_cast<std::uint64_t>(std::count_if(cards_.begin(), cards_.end(), is_only_on_paper));
+}
+
 bool card_registry::is_too_late(const voting_card& card, entry_number opened) {
     return std::any_of(card.earlier_holders.begin(), card.earlier_holders.end(),
         [&](const auto& earlier) { return earlier.first != card.holder && earlier.second > opened; });
@@ -29,7 +36,9 @@ std::optional<refusal> card_registry::check(const act& command) const {
     }
     const voting_card* card = find(command.card.value_or(0));
     if (card == nullptr) return refuse_command("no-such-card", "card must be the number of an issued card");
-    if (command.what == deed::revoke && card->is_revoked)
+    if (command.what == deed::card_mode && command.mode != "paper" && command.mode != "phone")
+        return malformed_command("mode must be paper or phone");
+    if (command.what != deed::reissue && card->is_revoked)
         return refuse_command("already-revoked", "the card is already revoked");
     if (command.what == deed::reissue && card->generation >= card_generations_max)
         return refusal{reason::bad_act, "reissue-limit", {}};
@@ -49,6 +58,11 @@ std::string card_registry::apply(const act& command, entry_number entry) {
         return {};
     }
     voting_card& card = cards_[command.card.value_or(1) - 1];
+    if (command.what == deed::card_mode) {
+        const bool is_on_paper = command.mode == "paper";
+        if (std::exchange(card.is_on_paper, is_on_paper) != is_on_paper) card.mode_changed = entry;
+        return {};
+    }
     std::string holder = std::exchange(card.holder, {});
     if (card.is_revoked) --totals_.revoked;
     if (!card.is_revoked && holder.empty()) --unclaimed_[card.group];
@@ -91,6 +105,7 @@ void card_registry::release_all() {
     for (voting_card& card : cards_) {
         if (!std::exchange(card.holder, {}).empty()) ++unclaimed_[card.group];
         card.claimed_at = 0;
+        card.is_on_paper = false;
         card.earlier_holders.clear();
     }
     holders_.clear();

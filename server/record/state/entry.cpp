@@ -136,6 +136,18 @@ void read_questions_and_cards(const json& from, act& a) {
     if (a.what == deed::ask) a.word = text_of(from, "text");
 }
 
+void read_logged_pile(const json& from, act& a) {
+    if (from.contains("pile")) a.pile = id_of(from, "pile");
+    if (!from.contains("papers")) return;
+    if (!from["papers"].is_array()) throw unreadable{"'papers' is not a list"};
+    for (const json& one : from["papers"]) {
+        paper_ballot& paper = a.papers.emplace_back();
+        if (one.contains("group")) paper.group = id_of(one, "group");
+        paper.sealed = text_or_empty(one, "sealed");
+        if (paper.sealed.empty()) paper.ballot = canonical_of(one, "ballot");
+    }
+}
+
 participant_joined read_join(const json& from) {
     participant_joined came{id_of(from, "participant"), from.contains("group") ? id_of(from, "group") : std::string{},
         text_or_empty(from, "name"), text_or_empty(from, "channel") == "tablet"};
@@ -186,6 +198,7 @@ act read_act(const json& from, deed what) {
     }
     if (from.contains("what")) a.body = canonical_of(from, "what");
     read_questions_and_cards(from, a);
+    if (what == deed::pile) read_logged_pile(from, a);
     if (from.contains("text") && what != deed::ask) {
         const json& text = from["text"];
         if (text.is_string()) a.text.by_language.emplace_back("", text.get<std::string>());

@@ -57,6 +57,20 @@ void append_sealed_line(std::string& line, entry_number number, utc_seconds at, 
     line.append(b.voter).append(R"("})");
 }
 
+void write_pile(const act& a, json& line) {
+    if (!a.pile.empty()) line["pile"] = a.pile;
+    if (!a.papers.empty()) line["channel"] = "paper";
+    for (const paper_ballot& paper : a.papers) {
+        json one = json::object();
+        if (!paper.group.empty()) one["group"] = paper.group;
+        if (paper.sealed.empty())
+            one["ballot"] = json::parse(paper.ballot);
+        else
+            one["sealed"] = paper.sealed;
+        line["papers"].push_back(std::move(one));
+    }
+}
+
 json act_json(const act& a) {
     if (a.what == deed::format) return {{"type", "format"}, {"version", a.version}};
     json line{{"by", a.by}, {"type", to_text(a.what)}};
@@ -103,6 +117,7 @@ json act_json(const act& a) {
     if (a.limits.highest) line["max"] = *a.limits.highest;
     if (a.changes_meaning) line["changes_meaning"] = true;
     if (a.with_cards) line["cards"] = true;
+    if (a.what == deed::pile) write_pile(a, line);
     return line;
 }
 

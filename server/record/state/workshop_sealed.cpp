@@ -6,6 +6,8 @@ namespace sawt {
 
 std::optional<refusal> workshop::objection_to(const ballot_sealed& cast) const {
     if (auto unfit = objection_to_round(cast.item, cast.round)) return unfit;
+    if (find(cast.item)->now().paper == paper_mode::only && cast.channel != "tablet")
+        return refusal{reason::on_paper, "", {}};
     if (auto unfit = check_voters_against_cards(*find(cast.item), cast.voter)) return unfit;
     return find(cast.item)->now().is_sealed
         ? std::nullopt
@@ -44,7 +46,8 @@ void workshop::take(const ballot_opened& one, entry_number at, applied& into) {
     while (round.ballots.find(name)) name += '+';  // of a million ballots two may share a code
     round.ballots.put(name, {at, std::to_string(one.place) + " " + one.salt, one.ballot, ""});
     round.newest_code = one.code;
-    round.box->add(*round.readings.of(round.box->rule(), one.ballot), "", 1);
+    const standing is = round.box->add(*round.readings.of(round.box->rule(), one.ballot), "", 1);
+    if (is == standing::blank && round.is_spoiled(one.ballot)) round.box->note_spoiled();
     if (round.is_opening()) return;
     round.check = short_code(log_.root());
     forget_texts(round);
