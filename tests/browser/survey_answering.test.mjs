@@ -127,7 +127,7 @@ inEachEngine('a survey', (place) => {
     await seesElement(phone, '[data-view="results"] [data-option="lab"][data-count="1"]');
   });
 
-  test('the tablet takes one person after another through all questions, also by keyboard', async (t) => {
+  test('the tablet takes one person after another through all questions', async (t) => {
     const { running, desk, forEachVote, ballots } = await survey(t, surveyAgenda(2));
     await forEachVote('open');
     const tablet = new Phone(await (await place.context(t)).page());
@@ -140,8 +140,10 @@ inEachEngine('a survey', (place) => {
     assert.deepEqual(await violationsWherePossible(tablet.page), []);
     await tablet.presses('next-person');
     await tablet.seesView('group');
-    // Group, Enter past the slide, then an option and Enter for each question.
-    for (const key of ['1', 'Enter', '2', 'Enter', '4', 'Enter']) await tablet.page.press(key);
+    await tablet.joins('tanneries');
+    await passesSlide(tablet);
+    await answers(tablet, 1, 'design');
+    await answers(tablet, 2, 'export');
     await seesPhase(tablet, 'complete');
     assert.deepEqual(await ballots(), [
       ['q1', { choice: 'lab' }],

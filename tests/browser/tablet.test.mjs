@@ -1,14 +1,13 @@
-// The tablet that goes round: one person after the other votes on it and leaves nothing behind. It is also where paper slips are typed in.
+// The tablet that goes round: one person after the other votes on it and leaves nothing behind.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { until } from '../support/until.mjs';
 import { agenda } from './room/agenda.mjs';
 import { settle, violations } from './room/axe.mjs';
 import { Link } from './room/link.mjs';
 import { Phone } from './room/people.mjs';
-import { few, sampled } from './room/sampling.mjs';
+import { sampled } from './room/sampling.mjs';
 import { atEnd, facilitator, inEachEngine, server } from './room/suite.mjs';
 
 /** A workshop with one open vote, and the tablet's address as the desk shows it. */
@@ -105,97 +104,7 @@ inEachEngine('a tablet that goes round', (place) => {
     await tablet.seesView('pass');
     assert.deepEqual(await countsOf(running, 'one'), { lab: 0, design: 1, training: 0, export: 0 });
   });
-
-  test('takes a paper slip with four keys, and a written one without the mouse', async (t) => {
-    const { running, desk, hash } = await hall(t);
-    const tablet = await tabletAt(place, t, running.address('phone') + hash);
-    for (const option of [2, 3, 3]) {
-      await tablet.seesView('group');
-      await tablet.page.press('1');
-      await tablet.seesView('vote');
-      await tablet.page.press(String(option));
-      await tablet.page.press('Enter');
-      await tablet.seesView('pass');
-      await tablet.page.press('Enter');
-    }
-    assert.deepEqual(await countsOf(running, 'one'), { lab: 0, design: 1, training: 2, export: 0 });
-    await desk.act('close', { item: 'one' });
-    const ideas = { id: 'ideas', kind: 'vote', method: 'words', as: 'cards', title: 'ideas', params: { max_words: 2 } };
-    await desk.act('add', { what: ideas });
-    await desk.act('open', { item: 'ideas' });
-    await tablet.seesView('group');
-    await tablet.page.press('1');
-    await tablet.seesPaper();
-    for (const key of ['L', 'a', 'b', 'Enter', '2', 'Enter']) await tablet.page.press(key);
-    await tablet.seesView('pass');
-    assert.deepEqual(await countsOf(running, 'ideas'), { 2: 1, lab: 1 });
-  });
 });
-
-inEachEngine(
-  'paper slips',
-  (place) => {
-    test('are all counted while the server is slow, numbered, and the last one can be typed again', async (t) => {
-      const { running, desk, hash } = await hall(t);
-      const link = await Link.open({ port: running.port });
-      atEnd(t, () => link.close());
-      const tablet = await tabletAt(place, t, running.address('phone', { port: link.port }) + hash);
-      const types = async (keys) => {
-        for (const key of keys.split(' ')) await tablet.page.press(key);
-      };
-      const rests = (count) =>
-        tablet.sees(
-          `${count} slips are recorded, and the next can begin`,
-          (n) =>
-            document.querySelector('[data-slips]').textContent.endsWith(` ${n}`) &&
-            !!document.querySelector('[data-view="group"]'),
-          count,
-        );
-      await tablet.seesView('group');
-      link.stall();
-      await types('1 1 Enter Enter 2 2 Enter 1 3 Enter Enter');
-      link.flow();
-      await rests(3);
-      assert.deepEqual(await countsOf(running, 'one'), { lab: 1, design: 1, training: 1, export: 0 });
-      await types('Backspace 2 4 Enter Enter');
-      await until('the correction is counted', async () => (await countsOf(running, 'one')).export === 1);
-      await rests(3);
-      assert.deepEqual(await countsOf(running, 'one'), { lab: 1, design: 1, training: 0, export: 1 });
-
-      link.stall();
-      await types('1 1 Enter Enter 1 2 Enter');
-      await desk.act('close', { item: 'one' });
-      await desk.act('open', { item: 'several' });
-      link.flow();
-      await tablet.sees('entry has stopped', () => !!document.querySelector('[data-action="resume"]').offsetParent);
-    });
-
-    // A digit once chose by place: on a shuffled paper another option than the slip's, and "12" was the first and the second.
-    test('are counted for the number on the wall, on a long and shuffled paper too', async (t) => {
-      const { running, desk, hash } = await hall(t, null);
-      const options = Array.from({ length: 12 }, (_, at) => ({ id: `o${at + 1}`, text: `Project ${at + 1}` }));
-      const what = {
-        id: 'long',
-        kind: 'vote',
-        method: 'dots',
-        params: { dots: 5 },
-        shuffle: true,
-        title: 'Which?',
-        options,
-      };
-      await desk.act('add', { what });
-      await desk.act('open', { item: 'long' });
-      const tablet = await tabletAt(place, t, running.address('phone') + hash);
-      await tablet.joins('tanneries');
-      await tablet.seesPaper();
-      for (const key of [...['12', '3', '01', '10', '1'].join(''), 'Enter']) await tablet.page.press(key);
-      await tablet.seesView('pass');
-      const given = Object.entries(await countsOf(running, 'long')).filter(([, dots]) => dots > 0);
-      assert.deepEqual(Object.fromEntries(given), { o1: 2, o3: 1, o10: 1, o12: 1 });
-    });
-  },
-  few('chromium'),
-);
 
 inEachEngine(
   'a tablet and axe',

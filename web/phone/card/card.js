@@ -32,9 +32,9 @@ function clearFragment() {
 }
 
 /** The card travels in a new connection's first hello, which is the one that can be sealed. @param {Context} context @param {string} digits */
-function claim({ session: { storage }, late, again }, digits) {
+function claim({ session: { storage }, again }, digits) {
   clearFragment();
-  late.get('tablet')?.beginTurn(storage);
+  if (tablet) storage.clear(); // a card begins a turn
   storage.remove(WATCHING);
   storage.set(ENTERED, digits);
   storage.set('claim', digits);

@@ -22,8 +22,8 @@ const PROBLEMS = {
   'not-saving': 'card_not_saved',
 };
 
-/** A field that groups its digits as they are typed. @param {() => void} changed @param {(event: Event) => void} submit */
-function createField(changed, submit) {
+/** A field that groups its digits as they are typed. @param {() => void} changed */
+function createField(changed) {
   let before = '';
   const field = el('input', {
     class: 'input code card-input',
@@ -40,8 +40,6 @@ function createField(changed, submit) {
       if (inputType === 'insertFromPaste' || !/\p{L}/u.test(field.value)) regroup(inputType);
       changed();
     },
-    // The tablet replays keys by script, and those submit no form.
-    onkeydown: (/** @type {KeyboardEvent} */ event) => event.key === 'Enter' && submit(event),
   });
 
   /** @param {string|undefined} inputType */
@@ -75,7 +73,7 @@ export function createCardView(context, { scanned, claim, watch }, entered) {
   const field = createField(() => {
     own_problem = 'none';
     refresh();
-  }, submit);
+  });
   field.value = grouped(entered);
   const isChecking = () => !!session.storage.get('claim');
 
