@@ -20,7 +20,7 @@ const PARTS = {
     ...ROOM_SECTIONS.filter((name) => name.startsWith('phone')),
   ].join('+'),
   stage: 'methods+core+result+swot+pages+phone/scores+sheet+notices+pictures+wall+costs+plan+loose_ends+reasons+stage',
-  stock: 'core+scales+swot+costs+project_detail+covers+reasons+cards',
+  stock: 'core+scales+swot+costs+project_detail+covers+reasons+cards+ballots',
 };
 
 export const CATALOGUE_FOLDER = '/m/words/';

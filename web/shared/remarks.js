@@ -1,6 +1,7 @@
 // The sentences under a result: what the shares are shares of, who abstained. Facilitator's and organisers' pages share them.
 
 import { compare, toNumber } from './numbers.js';
+import { abstentionsIn } from './paper.js';
 
 /** @typedef {import('./i18n.js').I18n} I18n */
 /** @typedef {import('./wire.js').Item} Item */
@@ -20,8 +21,8 @@ export function remarksOf(i18n, item, result) {
   const remarks = [];
   if (turnout.counted > 0 && item.form?.shares)
     remarks.push({ key: 'base', text: baseOf(i18n, result), tone: 'plain' });
-  if (turnout.empty > 0)
-    remarks.push({ key: 'abstained', text: i18n.t('abstained', { n: turnout.empty }), tone: 'plain' });
+  if (abstentionsIn(turnout) > 0)
+    remarks.push({ key: 'abstained', text: i18n.t('abstained', { n: abstentionsIn(turnout) }), tone: 'plain' });
   if (turnout.invalid > 0)
     remarks.push({ key: 'invalid', text: i18n.t('invalid', { n: turnout.invalid }), tone: 'warn' });
   return remarks;

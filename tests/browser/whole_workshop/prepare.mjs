@@ -86,6 +86,11 @@ async function editAgenda(workshop, desk) {
       items.find((item) => item.id === id).speaker_note = EDITED_NOTE;
   }
   await workshop.screens.lookAt('console', desk.page, 'prepare');
+  if (!workshop.scenario.survey) {
+    await desk.click('[data-act="print-ballots"]');
+    await workshop.screens.lookAt('console', desk.page, 'print paper ballots');
+    await desk.click('[data-act="close-dialog"]');
+  }
   await choosesInAddMenu(desk, 'paste-agenda');
   await desk.page.raw.setInputFiles('[data-field="agenda-file"]', UNCLEAR_SHEET);
   await desk.sees('the sheet is asked about', () => !!document.querySelector('[data-part="sheet-question"]'));

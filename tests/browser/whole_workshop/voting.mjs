@@ -1,10 +1,15 @@
 // What the participants do: one of them on a real phone, the others on the protocol. The model records it all.
 
+import { hasPaperBallot } from '../../../web/desk/paper/rounds.js';
+import { pileOf } from '../../support/piles.mjs';
 import { cardCodes } from '../room/audience.mjs';
 import { answerOf } from './participants.mjs';
 import { HIDDEN_IDEA, HIDDEN_QUESTION, QUESTIONS, nameOf, projectOf } from './texts.mjs';
 
 /** @typedef {import('./workshop.mjs').Workshop} Workshop */
+
+/** This member of the crowd hands in a paper wherever a vote takes one. */
+export const PAPER_VOTER = 1;
 
 /** Everyone else answers less than 100. */
 export const MISTYPED_NUMBER = '499';
@@ -93,7 +98,13 @@ export async function voteOnPhone(workshop, item) {
 export async function voteOnProtocol(workshop, item, from = 0, to = workshop.crowd.length, ballot = undefined) {
   const { crowd, seed, scenario } = workshop;
   async function cast(index, answer) {
-    await crowd[index].send({ type: 'cast', item: item.id, round: item.round, ballot: answer });
+    const is_on_paper = index === PAPER_VOTER && !scenario.survey && hasPaperBallot(item);
+    if (is_on_paper)
+      await workshop.remote.act(
+        'pile',
+        pileOf(item.id, [answer], () => (item.secrecy !== 'secret' && workshop.groupOf(index)) || undefined),
+      );
+    else await crowd[index].send({ type: 'cast', item: item.id, round: item.round, ballot: answer });
     record(workshop, item, answer, index);
   }
   if (item.method === 'sheets') {

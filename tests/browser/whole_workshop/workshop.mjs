@@ -11,6 +11,7 @@ import { Participant } from './participants.mjs';
 import { detoursOf, randomOf, scenarioOf } from './scenario.mjs';
 import { Screens } from './screens.mjs';
 import { GROUPS, nameOf } from './texts.mjs';
+import { PAPER_VOTER } from './voting.mjs';
 
 export class Workshop {
   faults = new Faults();
@@ -94,6 +95,8 @@ export class Workshop {
     });
     this.crowd.push(...added);
     await Promise.all(added.map((participant) => participant.connect()));
+    if (cards && !this.scenario.survey && added.includes(this.crowd[PAPER_VOTER]))
+      await this.remote.act('card_mode', { card: PAPER_VOTER + 2, mode: 'paper' });
   }
 
   /** Kills the server, and waits until everyone is back. @param {() => unknown} [meanwhile] */

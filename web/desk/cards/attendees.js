@@ -13,7 +13,8 @@ export function attendeesOf({ cards, rows }) {
 }
 
 /** @param {Attendee} attendee */
-export const isPresent = ({ claimed_at, row }) => claimed_at !== undefined || row?.present === true;
+export const isPresent = ({ claimed_at, on_paper, row }) =>
+  claimed_at !== undefined || on_paper === true || row?.present === true;
 
 /** @param {Pick<Desk, 'i18n' | 'state'>} desk @param {string | undefined} id @param {string} [lang] */
 export const groupName = ({ i18n, state }, id, lang) =>

@@ -4,7 +4,8 @@ import { useRef, useState } from 'preact/hooks';
 import { ButtonRow } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { Dialog, confirmDialog, useClose } from '../components/dialog.jsx';
-import { TextField } from '../components/fields.jsx';
+import { Checkbox, TextField } from '../components/fields.jsx';
+import { ErrorText } from '../components/text.jsx';
 import { inFours } from './attendees.js';
 import { openPrintDialog } from './print_dialog.jsx';
 import { isSurveyRunning } from './reissue.js';
@@ -27,7 +28,7 @@ export function CardDialog({ list, card }) {
   const desk = useDesk(),
     { t } = desk,
     close = useClose();
-  const { state, code, claimed_at } = list.cards[card - 1];
+  const { state, code, claimed_at, on_paper = false } = list.cards[card - 1];
   const rowIn = (/** @type {typeof list.rows} */ rows) => rows.find((row) => row.card === card);
   const seen = useRef(rowIn(list.rows));
   const [texts, setTexts] = useState(FIELDS.map((field) => seen.current?.[field] ?? ''));
@@ -47,6 +48,11 @@ export function CardDialog({ list, card }) {
       return [...rows.filter((other) => other !== now), ...(name ? [row] : [])];
     });
   }
+  const [mode_error, setModeError] = useState({ message: '' });
+  const setOnPaper = (/** @type {boolean} */ on) =>
+    list
+      .run({ do: 'card_mode', card, mode: on ? 'paper' : 'phone' })
+      .then(() => setModeError({ message: '' }), setModeError);
   const print = () => openPrintDialog(desk, list, card, card);
   /** @param {'reissue' | 'revoke'} step @param {string} warning its key */
   function stepButton(step, warning) {
@@ -76,6 +82,16 @@ export function CardDialog({ list, card }) {
           onChange={(typed) => setTexts(texts.map((text, other) => (other === at ? typed : text)))}
         />
       ))}
+      {state !== 'revoked' && !desk.state.workshop?.self_paced && (
+        <Checkbox
+          act="card-on-paper"
+          label={t('card_on_paper')}
+          hint={t('card_on_paper_is')}
+          checked={on_paper}
+          onChange={setOnPaper}
+        />
+      )}
+      <ErrorText>{mode_error.message}</ErrorText>
       <ButtonRow
         list={[
           state === 'unclaimed' && { act: 'print-card', label: t('cards_print_now'), run: print },

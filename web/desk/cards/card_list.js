@@ -12,6 +12,7 @@ import { askOrThrow } from '../state/ask.js';
  * @property {number} generation
  * @property {'unclaimed' | 'claimed' | 'revoked'} state
  * @property {string} [group]
+ * @property {boolean} [on_paper]
  * @property {number} [claimed_at] when it was first claimed
  * @property {import('../../shared/wire.js').Qr} [qr]
  */

@@ -62,13 +62,15 @@ export function CheckIn({ list, onError }) {
                 </bdi>
               </td>
               <TextCells texts={[row?.org, groupName(desk, attendee.group)]} />
-              <td class="card-state">{t(`cards_state_${state}`)}</td>
+              <td class="card-state">
+                {t(attendee.on_paper && state !== 'revoked' ? 'card_on_paper' : `cards_state_${state}`)}
+              </td>
               <td>
                 <Checkbox
                   label=""
                   aria-label={t('cards_mark_present', { card })}
                   checked={saving[card] ?? isPresent(attendee)}
-                  disabled={!row || attendee.claimed_at !== undefined}
+                  disabled={!row || attendee.on_paper || attendee.claimed_at !== undefined}
                   onChange={(present) => tick(card, present)}
                 />
               </td>

@@ -4,10 +4,11 @@ import { useLayoutEffect, useState } from 'preact/hooks';
 import { useDesk } from '../components/context.js';
 import { Dialog, showDialog } from '../components/dialog.jsx';
 import { Checkbox, TextField } from '../components/fields.jsx';
+import { removePrintout } from '../components/printout.jsx';
 import { Status } from '../components/text.jsx';
 import { wholeNumber } from '../components/format.js';
 import { useIsMounted } from '../components/hooks.js';
-import { printCards, removePrintout } from './printing.jsx';
+import { printCards } from './printing.jsx';
 
 const CARDS_PER_REQUEST = 100;
 

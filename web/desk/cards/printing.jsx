@@ -1,11 +1,11 @@
 // Lays out voting cards and the attendance sheet for A4 paper, and opens the browser's print dialog.
 
 import { words } from '#words/core+cards';
-import { render } from 'preact';
 import { formatDate } from '../../shared/dates.js';
 import { canBeTyped } from '../../shared/qr.js';
 import { QrCode } from '../../stage/components/qr_code.jsx';
-import { HostContext, useDesk } from '../components/context.js';
+import { useDesk } from '../components/context.js';
+import { printPages } from '../components/printout.jsx';
 import { UserText } from '../components/text.jsx';
 import { attendeesOf, groupName, inFours, isPresent } from './attendees.js';
 import { Table, TextCells } from './table.jsx';
@@ -16,17 +16,6 @@ import { Table, TextCells } from './table.jsx';
 const CARDS_PER_PAGE = 8;
 const INSTRUCTIONS_MAX = 4;
 const HEADINGS = ['card', 'name', 'org', 'group', 'present', 'proxy', 'signature'].map((key) => `cards_field_${key}`);
-
-export const removePrintout = () => document.querySelector('.printout')?.remove();
-
-/** The sheet stays in the page, unseen, until the dialog closes: some browsers print after `print` has returned. @param {Desk} desk @param {Children} pages */
-async function printPages(desk, pages) {
-  removePrintout();
-  const root = document.body.appendChild(Object.assign(document.createElement('div'), { className: 'printout' }));
-  render(<HostContext.Provider value={desk}>{pages}</HostContext.Provider>, root);
-  await Promise.all(['\u0628', 'a', '\u011f'].map((letter) => document.fonts.load('700 1em cairo', letter)));
-  print();
-}
 
 /** @param {Desk} desk @param {List} list cards with QR codes, and the rows whose names are printed @param {string} url */
 export function printCards(desk, list, url) {

@@ -85,6 +85,17 @@ function Checklist() {
             </li>
           );
         })}
+        {!desk.state.workshop?.self_paced && (
+          <li class="row" data-tip="spare-ballots">
+            <Icon name="vote" />
+            <p>{t('paper_print_tip')}</p>
+            <Button
+              act="print-spare-ballots"
+              label={t('paper_print')}
+              run={() => (close(), desk.dialogs.printBallots())}
+            />
+          </li>
+        )}
       </ul>
     </Dialog>
   );

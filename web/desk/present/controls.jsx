@@ -3,6 +3,7 @@
 import { Button, Buttons, IconButton } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { Menu } from '../components/menu.jsx';
+import { paperActs } from '../paper/steps.js';
 import { turnoutOf, turnoutWords } from '../state/turnout.js';
 import { isArmed, viewedRound } from '../state/ui.js';
 import { others, primary, reasonsActs, roundActs, toRecords } from './actions.js';
@@ -57,6 +58,7 @@ export function Controls({ item, offers_details }) {
           label={t('more_steps')}
           list={[
             ...steps.filter((step) => !beside.includes(step)),
+            ...paperActs(desk, item),
             offers_details && details,
             ...reasonsActs(desk, item),
             ...roundActs(desk, item, round),

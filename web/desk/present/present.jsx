@@ -5,6 +5,7 @@ import { isByTables } from '../../shared/projects.js';
 import { QUARTERS } from '../../shared/quarters.js';
 import { isSealed } from '../../shared/secrecy.js';
 import { itemsInOrder, tallyOf } from '../../shared/store.js';
+import { Colleagues } from '../assistant/colleagues.jsx';
 import { Banner } from '../components/banner.jsx';
 import { Button } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
@@ -12,6 +13,7 @@ import { TextList, UserText } from '../components/text.jsx';
 import { DeckStrip } from '../deck/deck_strip.jsx';
 import { agendaRows } from '../deck/decks.js';
 import { NextBallot } from '../ideas/next_ballot.jsx';
+import { PaperBanner } from '../paper/dialogs.jsx';
 import { ResultsSwitch } from '../prepare/results_switch.jsx';
 import { QuestionSlide } from '../questions/question_slide.jsx';
 import { labelWithPending } from '../questions/questions_panel.jsx';
@@ -57,7 +59,9 @@ export function Present() {
           <LiveProjector />
           {item ? <CurrentItem key={item.id} item={item} /> : <EmptyAgenda />}
         </div>
+        {item && <PaperBanner item={item} />}
         {item?.kind === 'vote' && <ReasonsOffer item={item} />}
+        <Colleagues />
         {item && <ResultsSwitch item={item} />}
         {item && <Notes item={item} />}
         {item && (

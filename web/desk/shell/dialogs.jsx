@@ -6,6 +6,8 @@ import { confirmDialog, showDialog } from '../components/dialog.jsx';
 import { openImportDialog } from '../deck/deck_dialogs.jsx';
 import { openAmendForm } from '../editor/amend_form.jsx';
 import { openWorkshopForm } from '../settings/settings_dialog.jsx';
+import { askAboutPiles, askForPaperOnly, openTeller } from '../paper/dialogs.jsx';
+import { PrintBallotsDialog } from '../paper/print_dialog.jsx';
 import { addVote, editCosts, editItem } from '../prepare/commands.js';
 import { reopen } from '../present/actions.js';
 import { AnnulDialog } from '../present/annul_dialog.jsx';
@@ -36,6 +38,11 @@ export function createDialogs(desk) {
     keys: opening(ShortcutsDialog),
     addresses: opening(LinksDialog),
     tablet: opening(TabletDialog),
+    printBallots: opening(PrintBallotsDialog),
+    printBallot: (item) => showDialog(desk, () => <PrintBallotsDialog only={item} />),
+    teller: (item) => openTeller(desk, item),
+    paperOnly: keepingPlan((item) => askForPaperOnly(desk, item)),
+    unfinishedPiles: (item) => askAboutPiles(desk, item),
     startSurvey: opening(StartDialog),
     endSurvey: opening(EndDialog),
     useSurvey: () => openUseDialog(desk),

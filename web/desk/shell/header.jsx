@@ -107,6 +107,12 @@ export function Header() {
               run: () => openTranslations(desk),
             },
             is_preparing && { act: 'cards', label: t('voting_cards'), icon: 'qr', run: dialogs.cards },
+            !workshop?.self_paced && {
+              act: 'print-ballots',
+              label: t('paper_print'),
+              icon: 'list',
+              run: dialogs.printBallots,
+            },
             home && !workshop?.rehearsal && { act: 'rehearse', label: t('rehearse'), icon: 'play', run: rehearse },
             { act: 'links', label: t('addresses'), icon: 'link', run: dialogs.addresses },
             ['present', 'results'].includes(ui.mode) && {

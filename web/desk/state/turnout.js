@@ -2,9 +2,11 @@
 // for the words.
 
 import { electorateOf } from '../../shared/electorate.js';
+import { isPaperOnly } from '../../shared/paper.js';
 import { isByTables } from '../../shared/projects.js';
 import { tallyOf } from '../../shared/store.js';
-import { progressOf } from '../projects/model.js';
+import { hasLostPhones } from '../paper/rounds.js';
+import { progressOf, tablesOf } from '../projects/model.js';
 import { verbOf } from './verbs.js';
 
 /** @typedef {{voted: number, of: number, here: boolean, present?: number, incomplete?: number, cut_off?: number, tablet?: number, channels?: import('../../shared/wire.js').Channels}} Turnout here: of those who are here now; present: how many those are, where `of` is a fixed electorate; incomplete: projects with gaps; cut_off: online participants who cannot vote; tablet: people who used the shared tablet before and have not in this round */
@@ -13,14 +15,20 @@ import { verbOf } from './verbs.js';
 const tabletUsers = ({ items }) =>
   Object.values(items)
     .flatMap((item) => (isByTables(item) ? [] : (item.rounds ?? [])))
-    .filter((round) => round.status === 'closed' && round.void === undefined)
+    .filter((round) => round.status === 'closed' && round.void === undefined && round.paper !== 'only')
     .reduce((most, { channels }) => Math.max(most, channels?.tablet ?? 0), 0);
+
+/** Projects that the facilitator types are not ballots. @param {State} state @param {Item} item @param {number} round */
+const tablesWithProjects = (state, item, round) =>
+  tablesOf(state, item, round).filter(({ projects }) =>
+    projects.some(({ answers }) => answers.some(({ text }) => text)),
+  ).length;
 
 /** @param {State} state @param {Item} item @param {number} [round] the current one if absent @returns {Turnout} */
 export function turnoutOf(state, item, round = item.round) {
   const { room } = state,
     tally = tallyOf(state, item.id, round),
-    voted = tally?.ballots ?? 0,
+    voted = isByTables(item) && isPaperOnly(item) ? tablesWithProjects(state, item, round) : (tally?.ballots ?? 0),
     people = room.people ?? room.voters;
   // A survey's respondents come and go, so it counts all who have joined.
   const here =
@@ -33,17 +41,21 @@ export function turnoutOf(state, item, round = item.round) {
   // A join sends no new tally, so an open question of a survey takes the room's number too.
   const is_growing = item.status === 'waiting' || (item.status === 'open' && state.workshop?.self_paced);
   const could = is_growing && round === item.round ? people : (tally?.voters ?? people);
+  // When all phones drop out at once, their owners are still in the room.
+  const present = hasLostPhones(state) && !isByTables(item) && !room.cut_off ? people : room.here;
   const entitled = item.status !== 'closed' && round === item.round ? electorateOf(state, item) : null,
-    of = entitled ?? (here ? Math.max(voted, room.here ?? 0) : is_growing ? Math.max(voted, could) : could);
+    of = entitled ?? (here ? Math.max(voted, present ?? 0) : is_growing ? Math.max(voted, could) : could);
   const { incomplete } = progressOf(state, item, round),
-    cut_off = here ? Object.values(room.cut_off ?? {}).reduce((sum, people) => sum + people, 0) : 0;
-  const awaits_tablet = item.status === 'open' && round === item.round && !is_growing && !isByTables(item),
+    cut_off =
+      here && !isPaperOnly(item) ? Object.values(room.cut_off ?? {}).reduce((sum, people) => sum + people, 0) : 0;
+  const awaits_tablet =
+      item.status === 'open' && round === item.round && !is_growing && !isByTables(item) && !isPaperOnly(item),
     tablet = awaits_tablet ? tabletUsers(state) - (tally?.channels?.tablet ?? 0) : 0;
   return {
     voted,
     of,
     here: here && entitled === null,
-    ...(here && entitled !== null ? { present: room.here } : {}),
+    ...(here && entitled !== null ? { present } : {}),
     ...(incomplete > 0 ? { incomplete } : {}),
     ...(cut_off > 0 ? { cut_off } : {}),
     ...(tablet > 0 ? { tablet } : {}),

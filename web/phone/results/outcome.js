@@ -8,6 +8,7 @@ import { createDecision, hasVerdict } from '../../shared/decision.js';
 import { el, keyed, setShown, setText, setWords } from '../../shared/dom.js';
 import { createNoticeList } from '../../shared/notice_list.js';
 import { toNumber } from '../../shared/numbers.js';
+import { abstentionsIn } from '../../shared/paper.js';
 import { showsCheckCode } from '../../shared/purpose.js';
 import { ballotsCast, coverageText, includesBallot, isWithheld, pendingText } from '../../shared/result_status.js';
 import { tallyOf, withoutEmptyResult } from '../../shared/store.js';
@@ -152,11 +153,11 @@ function baseText(i18n, { form }, tally, final) {
   const { ballots, voters, result } = tally;
   const { base, turnout } = /** @type {import('../../shared/wire.js').Result} */ (result),
     people = { voted: ballots, voters };
-  const took_part = turnout.empty
+  const took_part = abstentionsIn(turnout)
     ? i18n.t('took_part_but', {
         ...people,
         votes: i18n.t('ballots', { n: turnout.counted }),
-        silent: i18n.t('abstentions', { n: turnout.empty }),
+        silent: i18n.t('abstentions', { n: abstentionsIn(turnout) }),
       })
     : i18n.t('took_part', people);
   return [

@@ -4,7 +4,7 @@ export { createResults } from './outcome.js';
 export { createClosedView } from './closed.js';
 export { showBetween } from './between.js';
 export { decorate } from './navigation.js';
-export { screenOf } from './history.js';
+export { screenOf } from './screens.js';
 export { createSoonView } from './soon.js';
 export { createResultsView } from './view.js';
 export { words } from '#words/phone/scores+result+sheet+notices+costs+phone/results';

@@ -93,7 +93,8 @@ export function BallotView(props) {
   const standing =
     status === 'closed'
       ? i18n.t(staysHidden(props.state, item, tally) ? 'stays_hidden' : 'closed_hidden')
-      : pendingText(i18n, props.state, item, tally) || ruleParts(i18n, item).join(' · ');
+      : (!item.rounds?.[item.round - 1]?.paper && pendingText(i18n, props.state, item, tally)) ||
+        ruleParts(i18n, item).join(' · ');
   return (
     <Voting {...props} standing={standing}>
       {!!item.options?.length && !isNumberQuestion(item) && (

@@ -41,9 +41,10 @@ export function ResultsView({ scene, state, since }) {
   const moves = item.previous && face === 'picture' && told.order.some((id) => placesMoved(told, id) !== null) && (
     <p data-fact="moves">{i18n.t('places_moved', { date: dateText(i18n, item.previous.date.slice(0, 7)) })}</p>
   );
-  // Only bars can be numbered, so polls, motions and chosen chart types change only for a show of hands.
+  // Only bars can be numbered, so polls, motions and chosen chart types change only for paper or a show of hands.
   const is_ballot = !told.final && !item.chart && purposeOf(item) === 'selection',
-    numbered = !!tally.channels?.hands || (is_ballot && needsOptionNumbers(scene, state));
+    has_paper = !told.final && !!item.rounds?.[tally.round - 1]?.paper,
+    numbered = !!tally.channels?.hands || has_paper || (is_ballot && needsOptionNumbers(scene, state));
   const has_cards = isCards(item) || categoriesOf(item).length > 0,
     Tables = face === 'table' ? ShownTables : HiddenTables;
   return (
