@@ -28,6 +28,9 @@ using decision = std::variant<event, refusal>;
 event ballot_of(const workshop& state, actor who, cast asked);
 std::optional<refusal> objection(const workshop& state, role as, bool gave_name, const event& ballot);
 
+// Whether this role may send the command at all. An assistant may name only items that the room has seen.
+bool is_allowed(const workshop& state, role sender, const act& command);
+
 // `now` in seconds since 1970, for a countdown's end; `random` for the id of a new item that has none.
 decision decide(const workshop& state, const actor& who, const act_request& asked, utc_seconds now,
     const std::array<unsigned char, 16>& random);

@@ -2,6 +2,7 @@
 
 #include "server/core/project_frames.hpp"
 #include "server/core/refusal_text.hpp"
+#include "server/core/work_reports.hpp"
 
 #include <sawt/plan.hpp>
 
@@ -161,6 +162,7 @@ std::string common_welcome(
     std::string common = "{";
     add_json(common, "workshop", in_language(workshop_view(of, items), in).dump());
     std::vector<visible_round> rounds = of.current_rounds(items);
+    if (of.reader() == disclosure::audience::assistant) rounds.clear();
     if (scope == welcome_scope::within_budget) std::ranges::stable_sort(rounds, std::greater{}, &visible_round::opened);
     const disclosure::projector_state stage = of.projector();
     std::string tallies = "[";
@@ -249,6 +251,7 @@ std::string room_frame(const visible_workshop& of, const presence& here) {
     if (turnout.cards != nullptr) add_json(view, "cards", card_totals_view(*turnout.cards));
     if (turnout.shown_ms) add_number(view, "shown", *turnout.shown_ms);
     if (turnout.last_ballot_ms != 0) add_number(view, "last", turnout.last_ballot_ms);
+    if (!turnout.work.empty()) add_json(view, "work", work_json(turnout.work).dump());
     if (turnout.details == nullptr) return view + "}";
     add_connections(view, *turnout.details, turnout.is_locked);
     std::string groups = "[";

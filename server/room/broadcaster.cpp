@@ -13,7 +13,7 @@ using core::role;
 
 namespace {
 
-constexpr std::array all_roles = {role::voter, role::stage, role::facilitator, role::organiser};
+constexpr std::array all_roles = {role::voter, role::stage, role::facilitator, role::organiser, role::assistant};
 
 std::string subject_of(const std::string& item, round_number round) { return item + "/" + std::to_string(round); }
 
@@ -93,7 +93,7 @@ void broadcaster::tell_tally(const std::string& item, round_number number, bool 
     const bool counts_down = std::exchange(needs_told_[{item, number}], needs) != needs;
     for (const role to : all_roles) {
         const auto visible = visible_to(to).find(item, number);
-        if (!visible) continue;
+        if (!visible || to == role::assistant) continue;
         if (to == role::voter && !view_changed && !((has_stepped || counts_down) && visible->shows_results()))
             continue;  // it would say nothing new
         auto text = std::make_shared<const std::string>(core::tally_view(*visible, find_results_));

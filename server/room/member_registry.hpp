@@ -20,6 +20,8 @@ public:
     member& add_visitor(member_id from, core::role as, core::language in);  // removed with its one answer
     bool leave(member_id who);                                              // false if it was not here
 
+    void note_work(member_id who, std::optional<disclosure::work_report> work);
+
     bool empty() const { return members_.empty(); }
     bool has_full_voters() const { return full_voters_ > 0; }  // voters who did not ask for compact messages
     member* find(member_id id);
@@ -101,6 +103,7 @@ private:
     std::unordered_map<core::pseudonym, member, key_hash> cut_off_;
     unsigned closes_while_cut_off_ = 0;
     std::map<member_id, core::screen_size> walls_;
+    std::map<member_id, disclosure::work_report> work_;
     std::size_t full_voters_ = 0;
     core::presence here_;  // participants
     other_nodes others_;

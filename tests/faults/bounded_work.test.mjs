@@ -40,6 +40,7 @@ const questions = [MESSAGE, 4000, 550].map((bytes) => ({ text: marks(bytes) }));
 const hellos = eachAlone(['token', 'key', 'proof', 'sealed', 'group', 'card', 'name', 'lang'], marks(MESSAGE));
 
 const messages = {
+  working: [{ task: 'sorting', page: 'p', detail: marks(MESSAGE / 2) }],
   hello: hellos.map((hello) => ({ role: 'voter', ...hello })),
   cast: ballots,
   ask: questions,
@@ -108,6 +109,8 @@ const routesOfWorkshop = {
   decisions: [{ review: marks(BODY), subject: 'a', check: 'a', accept: true }],
   'watch-links': [{ label: marks(BODY) }, { label: 'Sample', item: marks(BODY) }],
   'watch-links/revoke': [{ token: marks(BODY) }],
+  'assistant-link': large,
+  'assistant-link/revoke': [{ id: marks(BODY) }],
   transfers: large,
   archive: large,
   unarchive: large,

@@ -46,6 +46,12 @@ interface CommandMembers {
   plan: 'base' | 'set';
   limit: 'item' | 'round' | 'min' | 'max';
   register: 'base' | 'set';
+  sort: 'item' | 'round' | 'options' | 'what';
+  retitle: 'item' | 'round' | 'what';
+  flipchart: 'item' | 'round' | 'options' | 'what';
+  pile: 'item' | 'round' | 'pile' | 'state' | 'count' | 'papers';
+  paper: 'item' | 'round' | 'mode';
+  card_mode: 'card' | 'mode';
 }
 
 export type CommandName = keyof CommandMembers;

@@ -25,6 +25,8 @@ inline constexpr unsigned prepares = 1U << 3;
 inline constexpr unsigned unreported = 1U << 4;
 // Only the server or a voter can cause it, so the pages' type `Act` omits it.
 inline constexpr unsigned not_from_console = 1U << 5;
+// The holder of the assistant's link may send it.
+inline constexpr unsigned for_assistant = 1U << 10;
 
 }  // namespace command_flag
 
