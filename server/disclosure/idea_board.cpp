@@ -114,6 +114,29 @@ bool mixes_categories(const act& command, const item& vote, const vote_round& ro
     });
 }
 
+// The command is a valid `sort` or `retitle`.
+bool changes_opened_vote(const workshop& state, const act& command, const item& vote, const vote_round& round) {
+    std::set<std::string> changed;
+    for (const std::string& text : command.texts) changed.insert(term_in(vote, text));
+    const std::string topic =
+        nlohmann::json::parse(command.body).value(command.what == deed::sort ? "from" : "topic", "");
+    if (const auto whole = round.stacks.find_topic(topic); whole && changed.empty())
+        changed.insert(round.stacks.all()[*whole].begin(), round.stacks.all()[*whole].end());
+    const auto is_changed = [&](const option_source& from) {
+        return from.item == vote.id && from.round == round.number &&
+            std::ranges::any_of(
+                from.options, [&](const std::string& text) { return changed.contains(term_in(vote, text)); });
+    };
+    const auto was_held = [](const vote_round& one) {
+        return one.status != item_status::waiting && one.annulled.empty();
+    };
+    return std::ranges::any_of(state.items(), [&](const auto& other) {
+        return std::ranges::any_of(other->rounds, was_held) &&
+            std::ranges::any_of(
+                other->plan.options, [&](const option& one) { return std::ranges::any_of(one.from, is_changed); });
+    });
+}
+
 // The counts of a word cloud or of a write-in election are a tally.
 bool is_open_to_assistants(const item& vote, const vote_round& round) {
     return round.revealed ||
@@ -153,8 +176,10 @@ std::optional<refusal> check_board_access(const workshop& state, const act& comm
         return std::nullopt;  // the state machine refuses these
     if (command.by == "assistant" && !sees_board(audience::assistant, *it, *round))
         return refusal{reason::not_allowed, "", {}};
-    if (command.what != deed::sort || state.objection(command) || !mixes_categories(command, it->plan, *round))
-        return std::nullopt;
+    if (command.what == deed::flipchart || state.objection(command)) return std::nullopt;
+    if (changes_opened_vote(state, command, it->plan, *round))
+        return refuse_command("topic-in-vote", "a vote on this topic has opened");
+    if (command.what != deed::sort || !mixes_categories(command, it->plan, *round)) return std::nullopt;
     return refuse_command("other-category", "a topic takes only ideas of its own category");
 }
 

@@ -39,7 +39,8 @@ bool sees_board(audience who, const item_state& it, const vote_round& round);
 // Only for a round that the reader sees the board of.
 idea_board idea_board_of(const item& vote, const vote_round& round);
 
-// Refuses an assistant's command on a board that is closed to it, and a step that would mix two categories.
+// Refuses an assistant's command on a board that is closed to it, and a step that would mix two categories or change
+// what an opened vote is about.
 std::optional<refusal> check_board_access(const workshop& state, const act& command);
 
 }  // namespace sawt::disclosure

@@ -43,7 +43,8 @@ std::size_t keep_leading_topics(nlohmann::json& topics, std::size_t bytes_max) {
     constexpr std::size_t names_bytes = 80;
     std::size_t bytes = 0, kept = 0;
     for (const nlohmann::json& topic : topics) {
-        std::size_t own = names_bytes;
+        std::size_t own =
+            names_bytes + (topic.contains("first") ? topic.at("first") : topic.at("terms").front()).dump().size();
         for (const char* name : {"id", "text", "count", "categories"})
             if (topic.contains(name)) own += topic.at(name).dump().size();
         if (bytes + own > bytes_max) break;
@@ -64,6 +65,9 @@ std::size_t omitted_hashes_bytes(const nlohmann::json& topics) {
 
 void keep_topic_terms(nlohmann::json& topics, const std::set<std::string>& kept, bool with_hashes) {
     for (nlohmann::json& topic : topics) {
+        // The sheet's row for a topic has the id of its first term.
+        if (!topic.contains("first") && !kept.contains(topic["terms"].front().get<std::string>()))
+            topic["first"] = topic["terms"].front();
         std::string omitted = topic.value("omitted", std::string());
         std::erase_if(topic["terms"].get_ref<nlohmann::json::array_t&>(), [&](const nlohmann::json& one) {
             const auto& term = one.get_ref<const std::string&>();

@@ -149,6 +149,7 @@ std::string_view status_name(const voice& in, item_status status) {
 }
 
 std::string_view actor_name(const voice& in, std::string_view by) {
+    if (by == "assistant") return in(words::by_assistant);
     return by == "countdown" ? in(words::by_countdown) : by == "facilitator" ? in(words::by_facilitator) : by;
 }
 

@@ -203,3 +203,27 @@ test('the hidden counts of a word cloud stay closed to an assistant', async (t) 
   assert.equal(await tries(helper, 'sort', ['trust'], { topic: 'a', new: true }), 'not-allowed');
   assert.ok(!helper.connection.messages.some(({ type }) => type === 'board'));
 });
+
+test('topics that are in an opened vote stay as they are, and still take leftover ideas', async (t) => {
+  const { desk, write } = await opened(t);
+  await write(['lab', 'loans', 'tests']);
+  for (const topic of ['lab', 'loans']) await tries(desk, 'sort', [topic], { topic, new: true });
+  await desk.act('close', { item });
+  const options = ['lab', 'loans'].map((id) => ({ id, text: id, from: [{ item, options: [id] }] }));
+  await desk.act('add', { what: { id: 'vote', kind: 'vote', title: 'Sample', method: 'plurality', options } });
+  assert.equal(await tries(desk, 'retitle', undefined, { topic: 'lab', title: 'Quality' }), 'receipt');
+  await desk.act('open', { item: 'vote' });
+  assert.equal(await tries(desk, 'retitle', undefined, { topic: 'lab', title: 'Money' }), 'topic-in-vote');
+  assert.equal(await tries(desk, 'sort', undefined, { from: 'lab', topic: 'loans' }), 'topic-in-vote');
+  assert.equal(await tries(desk, 'sort', ['lab'], { from: 'lab' }), 'topic-in-vote');
+  assert.equal(await tries(desk, 'sort', ['tests'], { topic: 'lab' }), 'receipt');
+});
+
+test('a live tally that leaves ideas out still ties each topic to its row of the table', async (t) => {
+  const { desk } = await opened(t),
+    ideas = Array.from({ length: 90 }, (_, at) => `a sample idea that is long enough to fill the tally ${199 - at}`);
+  await tries(desk, 'flipchart', ideas, {});
+  await tries(desk, 'sort', ideas, { topic: 'all', new: true, title: 'Everything' });
+  const { result, sheet } = await desk.connection.next((one) => one.result?.topics);
+  assert.deepEqual([result.topics[0].first, sheet.tables[0].rows[0][0]], [ideas[0], ideas[0]]);
+});

@@ -81,7 +81,7 @@ export function tablesOf(i18n, item, tally, how) {
     charted = new Map(chart.rows.map((row, at) => [row.id, { row, at }])),
     placeOf = (/** @type {string} */ id) => charted.get(id)?.at ?? charted.size,
     options = chart.kind === 'histogram' && !unitOf(item) ? [{ text: item.title }] : (item.options ?? []);
-  for (const { terms, text } of tally?.result?.topics ?? []) spelt.set(terms[0], text);
+  for (const { terms, first = terms[0], text } of tally?.result?.topics ?? []) spelt.set(first, text);
   for (const { id, notes = [] } of ranges) spelt.set(id, saidText(i18n, item, notes[0]));
   return (tally?.sheet?.tables ?? [])
     .map((table, at) => (at === 0 ? withValues(table, chart) : table))

@@ -260,7 +260,7 @@ export const SOURCES_MAX = 200;
  * @property {null|{options:string[], seats:number}} tie
  * @property {Record<string, Project>} [sheets] by table and number: "3-1"; as corrected, and without what is hidden or annulled
  * @property {Record<string, Translations>} [translations] by project
- * @property {{id: string, text: string, titled?: true, count: number | string, terms: string[], categories?: string[], omitted?: string}[]} [topics] of a round that was sorted on the board
+ * @property {{id: string, text: string, titled?: true, count: number | string, terms: string[], categories?: string[], omitted?: string, first?: string}[]} [topics] of a round that was sorted on the board
  * @property {Record<string, number>} [flip_chart] by term, how much of its score came from paper
  * @property {string[][]} [merged] groups of merged terms; the first term names the group
  * @property {{ballots:number, empty:number, spoiled?:number, invalid:number, counted:number, weight:Wire}} turnout
