@@ -95,6 +95,10 @@ inEachEngine('the board', (place) => {
     await page.type('[data-field="flip-chart"]', '- solar panels');
     await desk.click('[data-act="flip-chart-sure"]');
     await seesText(desk, '[data-idea]:focus', 'solar panels');
+    await page.raw.keyboard.type('Sunlight\n');
+    await seesText(stage, '.card-text', 'Sunlight');
+    await page.press('Control+z');
+    await page.press('0');
     await page.raw.keyboard.type('Clean energy\n');
     await seesText(stage, '.card-text', 'Clean energy');
     await page.press('Space');

@@ -22,12 +22,13 @@ export function inviteAssistant(desk) {
   });
 }
 
+/** @param {Desk} desk */
+export const inviteLabel = ({ t, state }) => t(state.pages?.assistant ? 'assistant_link' : 'assistant_invite');
+
 export function InviteAssistant() {
   const desk = useDesk();
   if (desk.role !== 'facilitator') return null;
-  return (
-    <Button act="invite-assistant" label={desk.t('assistant_invite')} icon="qr" run={() => inviteAssistant(desk)} />
-  );
+  return <Button act="invite-assistant" label={inviteLabel(desk)} icon="qr" run={() => inviteAssistant(desk)} />;
 }
 
 function LinkDialog() {
@@ -41,7 +42,7 @@ function LinkDialog() {
   return (
     <Dialog
       name="assistant"
-      title={t('assistant_invite')}
+      title={t('assistant_link')}
       footer={link && <CopyButton name="assistant" text={link.url} />}
       actions={[link && { act: 'revoke-assistant', label: t('assistant_revoke'), run: revoke }]}
     >

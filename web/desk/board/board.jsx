@@ -46,6 +46,7 @@ function LoadedBoard({ item, session }) {
   const typed = query.trim(),
     title = (takesWording(item) && typed) || undefined,
     topics = positions.flatMap((topic) => topic ?? []),
+    unnamed = takesWording(item) && topics.find(({ id }) => id === view.unnamed),
     found = typed ? findTopics(topics, typed) : topics;
   const text = current?.text,
     languages = desk.state.workshop?.languages,
@@ -86,7 +87,9 @@ function LoadedBoard({ item, session }) {
   function onSearchKey(event) {
     if (event.key !== 'Enter' && event.key !== 'Escape') return;
     event.preventDefault();
+    view.unnamed = undefined;
     if (event.key === 'Escape' || !typed) finish(true);
+    else if (unnamed) finish(session.rename(unnamed, typed));
     else if (found.length > 0 && !event.shiftKey) select(found[0]);
     else steps.create();
   }
@@ -110,6 +113,7 @@ function LoadedBoard({ item, session }) {
   });
 
   const idle = t(item.status === 'open' ? 'board_waiting' : 'board_finished'),
+    search_label = t(unnamed ? 'board_name_new' : takesWording(item) ? 'board_search' : 'board_find'),
     hint = t(topics.length === 0 ? 'board_hint_first' : 'board_hint');
   return (
     <div class="sorting fills-dialog" data-part="board" tabindex={-1} onKeyDown={onKeyDown}>
@@ -155,19 +159,21 @@ function LoadedBoard({ item, session }) {
           autocomplete="off"
           enterkeyhint="done"
           maxlength={TEXT_LENGTH_MAX}
-          placeholder={t(takesWording(item) ? 'board_search' : 'board_find')}
-          aria-label={t(takesWording(item) ? 'board_search' : 'board_find')}
+          placeholder={search_label}
+          aria-label={search_label}
           value={query}
           onInput={({ currentTarget }) => setQuery(currentTarget.value)}
         />
         <div class="sorting-scroll">
           <Status
             text={
-              typed &&
-              current &&
-              t(found[0] ? 'board_enter_puts' : 'board_enter_creates', {
-                title: found[0]?.text ?? title ?? current.text,
-              })
+              typed && unnamed
+                ? t('board_enter_names', { title: unnamed.text })
+                : typed &&
+                  current &&
+                  t(found[0] ? 'board_enter_puts' : 'board_enter_creates', {
+                    title: found[0]?.text ?? title ?? current.text,
+                  })
             }
           />
           <ul class="sorting-grid">
@@ -206,8 +212,9 @@ function LoadedBoard({ item, session }) {
 
 /** @param {BoardProps} props */
 function BoardHead({ item, session }) {
-  const { t, i18n, role } = useDesk(),
+  const { t, i18n, role, state, clock } = useDesk(),
     { board, unsorted, category } = session.view,
+    is_running = role === 'facilitator' && item.status === 'open' && state.room.item === item.id,
     others = session.sorters().length,
     used = [...board.ideas.values()].flatMap((idea) => idea.categories ?? []),
     categories = categoriesFor(item, Object.fromEntries(used.map((id) => [id, [id]])));
@@ -222,6 +229,11 @@ function BoardHead({ item, session }) {
         </p>
       </div>
       <Chip text={item.status === 'open' && t('board_open')} />
+      <Chip text={is_running && t('voted_of_ideas', { voted: state.room.voted, voters: state.room.here ?? 0 })} />
+      <Chip
+        class="chip-time num"
+        text={is_running && item.ends !== undefined && i18n.clock(Math.max(0, item.ends - clock()))}
+      />
       <Chip text={others > 0 && t('board_colleagues', { count: others })} />
       <Button act="sort-undo" label={t('sort_undo')} cap="Ctrl+Z" off={!session.canUndo()} run={session.undo} />
       {categories.length > 0 && (

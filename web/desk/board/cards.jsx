@@ -30,9 +30,9 @@ export function IdeaText({ idea, session }) {
  */
 export function Queue({ session, query, source, onChosen }) {
   const { t } = useDesk(),
-    { unsorted, current } = session.view,
+    { current } = session.view,
     matches = matcherOf(query),
-    waiting = unsorted.filter((idea) => idea !== current && session.isInCategory(idea) && matches(idea.text));
+    waiting = session.queue().filter((idea) => idea !== current && session.isInCategory(idea) && matches(idea.text));
   return (
     <ul class="sorting-queue sorting-scroll">
       {waiting.slice(0, QUEUE_MAX).map((idea, at) => (

@@ -16,6 +16,8 @@ export function readFlipChart(text) {
     .filter((line) => bareForm(line) !== '');
   const cuts = numberingOf(lines);
   return lines
-    .map((line, at) => line.slice(cuts?.[at] ?? 0).replace(/^(?:[-–—*] |[•◦▪●\uf0b7] ?)/u, ''))
+    .map((line, at) =>
+      line.slice(cuts?.[at] ?? 0).replace(/^(?:[-–—*] |\p{Nd}{1,2}[.)-] (?=\p{L})|[•◦▪●\uf0b7] ?)/u, ''),
+    )
     .filter((line) => bareForm(line.replace(/\p{M}|\u0640/gu, '')) !== '');
 }

@@ -13,6 +13,8 @@ import { EMPTY_BOARD, positionsOf, topicsOf, withCommands, withMessage } from '.
 
 /** A press this soon after somebody else took the current idea away was meant for that idea. */
 export const REACTION_MS = 700;
+/** Who has held an idea for longer has read it, and keeps it. */
+const YIELD_WITHIN_MS = 1500;
 /** So many of the longest ideas fit into one message. */
 const IDEAS_PER_COMMAND = 30;
 
@@ -48,6 +50,7 @@ export function createSession(desk, item, round, storage) {
     is_open = false,
     is_chosen = false,
     ignores_until = 0,
+    held_since = 0,
     last_entry = 0;
   const view = {
     board: EMPTY_BOARD,
@@ -58,6 +61,8 @@ export function createSession(desk, item, round, storage) {
     current: /** @type {Idea | undefined} */ (undefined),
     category: /** @type {string | undefined} */ (undefined),
     news: /** @type {News} */ ({}),
+    /** The topic that the last step began without a title. */
+    unnamed: /** @type {string | undefined} */ (undefined),
   };
 
   const sorters = () =>
@@ -73,15 +78,17 @@ export function createSession(desk, item, round, storage) {
     return parseInt(termHash(term), 16) % (others.length + 1) === others.filter(({ page }) => page < desk.page).length;
   }
 
-  function nextIdea() {
-    const fresh = view.unsorted.filter(({ term }) => !postponed.has(term)),
-      lists = [fresh.filter(isInCategory), ...(is_chosen ? [] : [fresh])];
-    for (const list of lists) {
-      const free =
-        list.find((one) => isOwnShare(one) && !isWithColleague(one)) ?? list.find((one) => !isWithColleague(one));
-      if (free) return free;
+  /** The unsorted ideas in the order in which this person gets them. */
+  function queue() {
+    /** @param {Idea} idea */
+    function rank(idea) {
+      if (is_chosen && !isInCategory(idea)) return Infinity;
+      if (isWithColleague(idea)) return 5;
+      if (postponed.has(idea.term)) return 4;
+      return (isInCategory(idea) ? 0 : 2) + (isOwnShare(idea) ? 0 : 1);
     }
-    return view.unsorted.find((one) => !is_chosen || isInCategory(one));
+    const ranked = view.unsorted.map((idea) => ({ idea, rank: rank(idea) })).filter((one) => one.rank < Infinity);
+    return ranked.sort((a, b) => a.rank - b.rank).map(({ idea }) => idea);
   }
 
   /** @param {string} key @param {Idea} idea */
@@ -104,7 +111,9 @@ export function createSession(desk, item, round, storage) {
     const kept = view.unsorted.find(({ term }) => term === wanted);
     if (!kept && view.current && view.current.term === wanted)
       interrupt(ideas.has(wanted) ? 'board_taken' : 'board_withdrawn', view.current);
-    view.current = kept ?? nextIdea();
+    const next = kept ?? queue().at(0);
+    if (next?.term !== view.current?.term) held_since = desk.clock();
+    view.current = next;
     if (view.current && !isInCategory(view.current)) view.category = view.current.categories?.[0];
     view.category ??= view.topics[0]?.category;
     placeTopics();
@@ -124,7 +133,8 @@ export function createSession(desk, item, round, storage) {
   function avoidColleagues() {
     const { current } = view;
     if (!current || is_chosen || !isWithColleague(current) || isOwnShare(current)) return;
-    const next = nextIdea();
+    if (desk.clock() - held_since > YIELD_WITHIN_MS) return;
+    const [next] = queue();
     if (!next || isWithColleague(next)) return;
     interrupt('board_taken', current);
     refresh(next.term);
@@ -154,6 +164,7 @@ export function createSession(desk, item, round, storage) {
   async function perform(command, undo, news, term) {
     const step = { undo, term };
     history.push(step);
+    view.unnamed = command.what?.new && !command.what.title ? command.what.topic : undefined;
     view.news = news;
     if (term !== undefined) is_chosen = false;
     const [is_done] = await send([command], term === view.current?.term ? '' : undefined);
@@ -174,6 +185,7 @@ export function createSession(desk, item, round, storage) {
 
   return {
     view,
+    queue,
     sorters,
     isWithColleague,
     isInCategory,
@@ -199,7 +211,7 @@ export function createSession(desk, item, round, storage) {
       });
       is_open = true;
       sent = { ...sent, entry: 0 };
-      Object.assign(view, { board: sent, current: undefined, news: {} });
+      Object.assign(view, { board: sent, current: undefined, unnamed: undefined, news: {} });
       ask();
       return () => {
         stop();
@@ -213,6 +225,7 @@ export function createSession(desk, item, round, storage) {
     choose({ term }) {
       is_chosen = true;
       ignores_until = 0;
+      view.unnamed = undefined;
       refresh(term);
     },
     /** @param {string} category */
@@ -223,6 +236,7 @@ export function createSession(desk, item, round, storage) {
     },
     later() {
       if (!view.current) return;
+      view.unnamed = undefined;
       postponed.delete(view.current.term);
       postponed.add(view.current.term);
       is_chosen = false;

@@ -1,7 +1,7 @@
 // Beside the current item: turnout, audience questions and people, and whether everything is saved.
 
 import { AddressWarning } from '../access/address_warning.jsx';
-import { inviteAssistant } from '../assistant/link_dialog.jsx';
+import { inviteAssistant, inviteLabel } from '../assistant/link_dialog.jsx';
 import { Button, Segmented } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { joinFacts } from '../components/format.js';
@@ -71,7 +71,7 @@ function PeopleMenu({ offers_questions }) {
         },
         // Otherwise a banner has this button.
         !locked && !rush && !full && canLock(state) && lockButton(desk),
-        { act: 'invite-assistant', label: t('assistant_invite'), icon: 'people', run: () => inviteAssistant(desk) },
+        { act: 'invite-assistant', label: inviteLabel(desk), icon: 'people', run: () => inviteAssistant(desk) },
         { act: 'cards', label: t('voting_cards'), icon: 'qr', run: dialogs.cards },
         state.pages?.tablet && { act: 'tablet', label: t('tablet_title'), icon: 'tablet', run: dialogs.tablet },
       ]}

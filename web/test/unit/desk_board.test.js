@@ -68,6 +68,23 @@ test('two people start on different ideas', () => {
   for (const { term } of ideas) assert.notEqual(start('one', { page: 'two', detail: termHash(term) }), term);
 });
 
+test('beside a colleague, the queue shows what comes next, and an idea that was read stays', () => {
+  const colleague = { page: 'two' },
+    { session, view, world } = opened(
+      [...'abcdef'].map((term) => idea(term)),
+      'one',
+      [colleague],
+    );
+  for (const { term } of session.queue()) {
+    world.now += 2000;
+    colleague.detail = termHash(term);
+    world.hear({ type: 'room' });
+    assert.equal(view.current?.term, term);
+    session.create();
+  }
+  assert.equal(view.topics.length, 6);
+});
+
 test('an idea is offered only the topics of its category', () => {
   const { session, view } = opened(['good', 'bad', 'good'].map((id, at) => idea(`i${at}`, { categories: [id] })));
   session.create();
@@ -103,5 +120,6 @@ test('a topic is found without its article, and highlighted only for similar wor
 
 test('a flip chart loses its bullets and numbering, and keeps its figures and repeats', () => {
   assert.deepEqual(readFlipChart('\ufeff١. مختبر\r\n\r\n\u200f٢. تدريب\r---\n٣. تدريب'), ['مختبر', 'تدريب', 'تدريب']);
+  assert.deepEqual(readFlipChart('1. بنك\n٢- متحف\nمعرض\n2.5 ton'), ['بنك', 'متحف', 'معرض', '2.5 ton']);
   assert.deepEqual(readFlipChart('•\tA lab\n24 hour power\n-10% duty\nــــ'), ['A lab', '24 hour power', '-10% duty']);
 });
