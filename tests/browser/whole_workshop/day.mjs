@@ -238,6 +238,7 @@ export async function runDay(workshop, newContext) {
   if (workshop.seed % 2 === 0) {
     workshop.watch_token = (await addWatchLink(workshop.running.ready, workshop.running)).token;
     await screens.open('watcher', await newContext());
+    await screens.open('assistant', await newContext());
   }
   workshop.desk = await screens.open('console', await newContext());
   await joinWithPhone(workshop, await newContext({ touch: true }));

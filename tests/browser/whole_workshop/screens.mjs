@@ -1,8 +1,9 @@
-// The projector, the console, a phone and sometimes a watch page, which stay open all day, and the checks of what they show.
+// The projector, the console, a phone and sometimes a watch page or an assistant's page, which stay open all day, and the checks of what they show.
 
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { assistantKey } from '../../support/assistant.mjs';
 import { until } from '../../support/until.mjs';
 import { Desk, Phone, Stage } from '../room/people.mjs';
 import { readPage, whenDrawn } from './page_probes.mjs';
@@ -39,6 +40,7 @@ const SCREENS = {
 };
 
 SCREENS.watcher = { ...SCREENS.projector, route: 'watch' };
+SCREENS.assistant = { ...SCREENS.console, sizes: ['360x640'], ready: '[data-view="assistant"]' };
 
 /** A page may lag behind the server for this long before a difference counts as a fault. */
 const PATIENCE_MS = 20_000;
@@ -75,7 +77,8 @@ export class Screens {
       { random, scenario } = this.workshop;
     // The console's controls are used, and they are all in view only in its two larger sizes.
     screen.size = random.pick(`${name} size`, name === 'console' ? screen.sizes.slice(0, 2) : screen.sizes);
-    screen.lang = (name !== 'console' && scenario.local) || random.pick(`${name} language`, staffLanguages(scenario));
+    screen.lang =
+      (screen.route !== 'desk' && scenario.local) || random.pick(`${name} language`, staffLanguages(scenario));
     screen.page = await this.newPage(context, name);
     screen.spare = await this.newPage(context, name);
     await this.#load(screen, screen.page, screen.lang, hash);
@@ -86,6 +89,10 @@ export class Screens {
   async #load({ name, route, ready, size }, page, lang, hash = '') {
     const url = new URL(this.workshop.running.address(route, { lang }) + hash);
     if (name === 'watcher') url.pathname = `/watch/${this.workshop.watch_token}`;
+    if (name === 'assistant') {
+      url.searchParams.set('view', name);
+      url.hash = `key=${await assistantKey(this.workshop.running)}`;
+    }
     if (name === 'phone') for (const pair of new URLSearchParams(this.workshop.search)) url.searchParams.set(...pair);
     await page.viewport(...sizeOf(size));
     await page.open(url.href);

@@ -53,7 +53,7 @@ export class Workshop {
     this.remote?.close();
     this.remote = await Facilitator.open(this.running);
     this.search = new URL(this.remote.welcome.join.url).search;
-    this.tablet_key = new URLSearchParams(new URL(this.remote.welcome.pages.tablet.url).hash.slice(1)).get('key');
+    this.tablet_key = new URLSearchParams(new URL(this.remote.welcome.pages.tablet.url).hash.slice(1)).get('tablet');
   }
 
   /** The workshop as the facilitator is told it now. */
