@@ -51,7 +51,7 @@ test('each kind says what it is and when it fits, and each field what it asks', 
         assert.ok(known.has(`field_${field.name}`), `${method}: ${field.name}`);
         for (const value of field.values ?? [])
           assert.ok(
-            known.has(`choice_${field.name}_${value.replace('/', '_') || 'none'}`),
+            known.has(`choice_${field.name}_${value.replace('/', '_') || 'none'}`.replace('majority_>=', 'at_least_')),
             `${method}: ${field.name} ${value}`,
           );
       }

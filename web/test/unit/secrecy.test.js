@@ -62,8 +62,8 @@ test('an item that says nothing is pseudonymous, which has no badge', () => {
   assert.equal(isSealed(vote({ secrecy: 'named' })), false);
 });
 
-test('desk: the secrecy of a draft goes to the server and comes back, pseudonymous unless chosen', () => {
-  assert.equal(edited(null).what.secrecy, 'pseudonymous');
+test('desk: the secrecy of a draft goes to the server and comes back, and is left to the meeting unless chosen', () => {
+  assert.equal(edited(null).what.secrecy, undefined);
   assert.equal(edited(null, { secrecy: 'named' }).what.secrecy, 'named');
   assert.equal(
     edited(vote({ secrecy: 'named' }), { question: 'New' }).what.secrecy,
@@ -112,6 +112,7 @@ function deskWith(item) {
     pending: () => false,
     change() {},
     dialogs: {},
+    sorting: { isBehind: () => false },
     notices: { refuse: (/** @type {string} */ text) => refused.push(text) },
     perform: async (/** @type {any} */ act) => {
       sent.push(act);
