@@ -120,6 +120,8 @@ struct audit_report {
         std::uint64_t entries = 0;
     };
     std::vector<earlier_signer> earlier_signers{};
+
+    std::uint64_t papers = 0;  // in the added piles of all rounds; not among `ballots`
 };
 
 class audit {

@@ -27,17 +27,23 @@ struct voting_card {
     // The participants who held it before, each with the entry that ended their claim.
     std::vector<std::pair<std::string, entry_number>> earlier_holders{};
 
-    bool is_on_paper = false;       // its holder hands in paper ballots, and is present even without a claim
-    entry_number mode_changed = 0;  // the entry that last changed `is_on_paper`
+    bool is_on_paper = false;        // its holder hands in paper ballots, and is present even without a claim
+    entry_number mode_changed = 0;   // the entry that last changed `is_on_paper`
+    bool was_marked_unused = false;  // no device had ever claimed it at that entry
+
+    bool was_ever_claimed() const { return !holder.empty() || !earlier_holders.empty(); }
 };
 
 struct card_totals {
     std::uint64_t issued = 0;
-    std::uint64_t claimed = 0;   // cards that were claimed at least once, so no round can have more voters
-    std::uint64_t reissued = 0;  // cards that were reissued at least once
-    std::uint64_t revoked = 0;   // cards that are revoked now
+    std::uint64_t claimed = 0;        // cards that were claimed at least once, so no more devices can vote
+    std::uint64_t reissued = 0;       // cards that were reissued at least once
+    std::uint64_t revoked = 0;        // cards that are revoked now
+    std::uint64_t on_paper = 0;       // valid cards that are on paper now
+    std::uint64_t only_on_paper = 0;  // those of them that were never claimed
 
     std::uint64_t valid() const { return issued - revoked; }
+    std::uint64_t present() const { return claimed + only_on_paper; }
 };
 
 class card_registry {
@@ -72,6 +78,8 @@ public:
     void release_all();
 
 private:
+    void count_paper_cards();
+
     std::vector<voting_card> cards_;
     std::unordered_map<std::string, std::uint32_t> holders_;
     std::map<std::string, std::uint64_t, std::less<>> unclaimed_;

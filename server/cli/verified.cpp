@@ -169,13 +169,22 @@ void print_recount(std::ostream& to, const audit_report& found, const workshop& 
        << ", workshop " << one_line(state.code()) << "\n";
     to << "  " << plural(found.joins, "join", "joins") << ", "
        << plural(found.acts, "facilitator action", "facilitator actions") << ", "
-       << plural(found.ballots, "ballot accepted", "ballots accepted") << "\n";
+       << plural(found.ballots, "ballot accepted", "ballots accepted");
+    const std::uint64_t papers = found.papers;
+    if (papers > 0) to << " from devices, " << plural(papers, "paper ballot", "paper ballots");
+    to << "\n";
     if (const reset_record& resets = state.resets(); resets.last != 0)
         to << "  Clean start at entry " << resets.last << ": earlier participants and "
            << plural(resets.ballots, "ballot", "ballots") << " were cleared as a test and are in no result.\n";
-    if (const card_totals& cards = state.cards().totals(); state.has_cards())
+    if (const card_totals& cards = state.cards().totals(); state.has_cards()) {
         to << "  Voting cards: " << cards.issued << " issued, " << cards.claimed << " claimed, " << cards.reissued
-           << " reissued, " << cards.revoked << " revoked. No round has more voters than claimed cards.\n";
+           << " reissued, " << cards.revoked << " revoked";
+        if (cards.on_paper > 0) to << ", " << cards.on_paper << " on paper";
+        if (papers > 0)
+            to << ". No round has more voters on devices than claimed cards, and a card covers each paper.\n";
+        else
+            to << ". No round has more voters than claimed cards.\n";
+    }
     for (const auto& it : state.items())
         for (const vote_round& round : it->rounds)
             if (round.status != item_status::waiting || round.has_ballots()) print_round(to, state, *it, round);
@@ -218,6 +227,9 @@ std::string verdict_json(const audit_report& found, const workshop& state) {
     if (const card_totals& cards = state.cards().totals(); state.has_cards())
         out["cards"] = {{"issued", cards.issued}, {"claimed", cards.claimed}, {"reissued", cards.reissued},
             {"revoked", cards.revoked}};
+    if (state.has_cards() && state.cards().totals().on_paper > 0)
+        out["cards"]["on_paper"] = state.cards().totals().on_paper;
+    if (found.papers > 0) out["counts"]["papers"] = found.papers;
     if (const reset_record& resets = state.resets(); resets.last != 0)
         out["reset"] = {{"entry", resets.last}, {"ballots", resets.ballots}};
     add_plan_issues(out, state, found.proven);

@@ -58,6 +58,10 @@ std::string card_totals_view(const card_totals& cards) {
     add_number(view, "claimed", cards.claimed);
     add_number(view, "reissued", cards.reissued);
     add_number(view, "revoked", cards.revoked);
+    if (cards.on_paper > 0) {
+        add_number(view, "on_paper", cards.on_paper);
+        add_number(view, "present", cards.present());
+    }
     return view + "}";
 }
 

@@ -130,6 +130,7 @@ SAWT_PAGE("finish") const char* finish() {
     if (found.is == audit_report::verdict::altered || found.newer || state.code().empty()) return answer_with(told);
     told["counts"] = {{"joins", found.joins}, {"acts", found.acts}, {"ballots", found.ballots},
         {"replaced", found.replaced}, {"repeated", found.repeats.many}};
+    if (found.papers > 0) told["counts"]["papers"] = found.papers;
     told["refused"] = refused_json(*now);
     told["unproven_updates"] = found.unproven_updates;
     if (const reset_record& resets = state.resets(); resets.last != 0)

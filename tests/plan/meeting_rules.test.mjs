@@ -93,6 +93,7 @@ test('a change reaches new rounds and waiting votes, and never a round that has 
     /Chair: Sample .*chair.*\nSecretary: _+\nTime of voting: \d.*\nParticipants: 12.*\nMembers: 18\nThe quorum was reached/,
   );
   assert.match(minutes, /Quorum reached: 6 voted, 6 required[^]*Signatures\nChair: .*\nSecretary/);
+  assert.match(minutes.trimEnd(), /\nSecretary.*$/, 'nothing follows the signatures');
   assert.doesNotMatch(minutes, /Contents|Annex/);
   await day.desk.act('agenda', { what: { meeting: { members: 100, quorum: 1 } } });
   assert.deepEqual(await outcomesOf(day), ['secret, no-quorum 8/16, adopted 3/5', 'pseudonymous, adopted 3/5']);

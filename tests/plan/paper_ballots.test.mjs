@@ -224,3 +224,32 @@ test('a timer leaves a vote open while a pile is unfinished, even after its tell
   await desk.connection.next(({ items }) => items?.[0]?.status === 'closed');
   assert.equal((await lastRound(server, 'v')).status, 'open');
 });
+
+test('an unused card goes on paper during a poll, which then waits for it and is out of the members', async (t) => {
+  const { server, desk, hold } = await start(t, [poll('v', { decides: false })], {
+    settings: { admission: 'cards' },
+    meeting: { members: 4 },
+  });
+  await desk.act('cards', { count: 6 });
+  const { cards } = await readJson(server, 'cards');
+  const { voters, result } = await hold('v', async (item) => {
+    await desk.act('countdown', { item, seconds: 600, then: 'close' });
+    await desk.act('card_mode', { card: 1, mode: 'paper' });
+    await desk.connection.next(({ items }) => items?.[0]?.then === 'warn');
+    await desk.connection.next((message) => message.cards?.on_paper === 1);
+    await assert.rejects(desk.act('card_mode', { card: 1, mode: 'phone' }), /between rounds/);
+    assert.equal((await (await connect(server, { card: cards[0].code })).cast(item, A)).reason, 'on-paper');
+    await desk.act('pile', pileOf(item, [A]));
+  });
+  assert.deepEqual([voters, result.decision.is], [4, 'opinion']);
+  assert.match(await documentText(server, 'report.html'), /on paper 1/);
+  await assertRecountAgrees(server);
+});
+
+test('without cards, a timer waits for as many papers as an earlier vote had', async (t) => {
+  const { desk, hold } = await start(t, [poll('first'), poll('v')]);
+  await hold('first', (item) => desk.act('pile', pileOf(item, [A])));
+  await desk.act('open', { item: 'v' });
+  await desk.act('countdown', { item: 'v', seconds: 600, then: 'close' });
+  assert.equal((await desk.connection.next(({ items }) => items?.[0]?.ends)).items[0].then, 'warn');
+});

@@ -158,6 +158,7 @@ export function createFinding(i18n) {
             ].join(' · '),
           ]
         : []),
+      ...(counts?.papers ? [i18n.t('notice_paper', { n: counts.papers })] : []),
       ...(Object.keys(finding.refused ?? {}).length === 0 && counts ? [i18n.t('not_counted_none')] : []),
     ];
   }

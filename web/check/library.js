@@ -25,7 +25,7 @@ import { verifyEd25519 } from '../shared/signed_note.js';
  * @property {{key: string, entries: number}[]} [earlier_signers] the servers that the workshop was on before
  * @property {Fault} [fault]
  * @property {number} [newer] the first entry that needs a newer version of Sawt; nothing is recounted then
- * @property {{joins: number, acts: number, ballots: number, replaced: number, repeated: number}} [counts]
+ * @property {{joins: number, acts: number, ballots: number, replaced: number, repeated: number, papers?: number}} [counts]
  * @property {Record<string, Refused[]>} [refused] by item
  * @property {number} [voters]
  * @property {number} [unproven_updates] edits and progress updates of projects after the proven entries

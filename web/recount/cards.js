@@ -8,7 +8,7 @@ const GENERATIONS_MAX = 20;
 
 /** @typedef {import('./replay.js').Context} Context */
 /** @typedef {import('./replay.js').Item} Item */
-/** @typedef {{group: string, generation: number, revoked: boolean, holder: string, was_claimed: boolean, is_on_paper?: boolean, mode_changed?: number}} Card `holder` is '' for nobody */
+/** @typedef {{group: string, generation: number, revoked: boolean, holder: string, was_claimed: boolean, is_on_paper?: boolean, mode_changed?: number, was_marked_unused?: boolean}} Card `holder` is '' for nobody */
 /** @typedef {{all: Card[], held: Map<string, Card>, claimed: number}} Cards `claimed` counts those that were ever claimed */
 
 /** @returns {Cards} */

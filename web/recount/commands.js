@@ -9,7 +9,7 @@ import { orderAtClose, orderAtOpen } from './groups.js';
 import { exclude, turnLock } from './latecomers.js';
 import { applyLimits, limitAnswers } from './limits.js';
 import { followMeeting, nonVotersOf } from './meeting.js';
-import { changePile, setCardMode, setPaperMode, unfinishedPiles } from './piles.js';
+import { changePile, setCardMode, setPaperMode, unfinishedPiles, waitsForPapers } from './piles.js';
 import { correctProject } from './projects.js';
 import { arrangeResponses, hideResponse } from './responses.js';
 import { correctRole } from './roles.js';
@@ -100,8 +100,7 @@ export function act(book, context, entry, code) {
     case 'close':
       if (entry.round !== undefined && entry.round !== round.round) return 'wrong-round';
       if (item.kind !== 'vote') return 'not-a-vote';
-      if (entry.by === 'countdown' && (round.paper === 'only' || unfinishedPiles(round).length > 0))
-        return 'not-allowed';
+      if (entry.by === 'countdown' && waitsForPapers(context, item, round)) return 'not-allowed';
       if (round.status === 'waiting') return 'not-open';
       close(round);
       return null;

@@ -11,12 +11,13 @@ import { ballotsOf, handsOf } from './round.js';
  * Gives the meeting's rules to a vote whose current round has not opened.
  * @param {import('./replay.js').Recount} book @param {Context} context @param {Item} item @returns {Item} the same object
  */
-export function followMeeting({ settled }, { meeting }, item) {
+export function followMeeting({ settled }, { meeting, has_cards }, item) {
   const round = item.rounds[item.rounds.length - 1];
   if (!meeting || item.kind !== 'vote' || round.status !== 'waiting') return item;
   const { eligible, quorum: own, group_weights = {}, group_mode } = item.params,
     follows = item.method !== 'sheets' && decides(item),
-    takes_members = eligible === 'cards' || (follows && eligible === undefined),
+    takes_members =
+      eligible === 'cards' || ((follows || (has_cards && item.method !== 'sheets')) && eligible === undefined),
     quorum = own ?? (follows && meeting.quorum !== undefined ? String(exact(meeting.quorum)) : 0);
   round.rules = {
     eligible: takes_members ? (meeting.members ?? eligible) : eligible,

@@ -21,13 +21,22 @@ const takesPiles = ({ kind, method, secrecy }) => kind === 'vote' && METHODS.inc
 export const unfinishedPiles = ({ piles }) =>
   [...piles.values()].filter(({ state }) => state === 'typing' || state === 'ready');
 
+/** A timer cannot close such a round. @param {Context} context @param {Item} item @param {Round} round */
+export function waitsForPapers({ has_cards, is_survey, cards }, item, round) {
+  if (round.paper === 'only' || unfinishedPiles(round).length > 0) return true;
+  const on_paper = cards.all.filter((card) => card.is_on_paper && !card.revoked).length;
+  return has_cards && !is_survey && takesPiles(item) && papersOf(round) < on_paper;
+}
+
 /** @param {Context} context @param {Round} round @param {Paper[]} papers that would be added */
 function fitsCards({ has_cards, cards }, round, papers) {
   if (!has_cards) return true;
   const is_only = round.paper === 'only',
     valid = cards.all.filter(({ revoked }) => !revoked),
     usable = valid.filter(
-      (card) => is_only || (card.is_on_paper && Number(card.mode_changed) < Number(round.first_opened)),
+      (card) =>
+        is_only ||
+        (card.is_on_paper && (card.was_marked_unused || Number(card.mode_changed) < Number(round.first_opened))),
     );
   if (papersOf(round) + papers.length > usable.length || ballotsOf(round) + papers.length > valid.length) return false;
   const earlier = [...round.ballots].filter(([voter]) => is_only || voter.startsWith('paper/')).map(([, kept]) => kept),
@@ -98,7 +107,10 @@ export function setCardMode(items, { has_cards, cards }, entry) {
   const card = cards.all[entry.card - 1],
     is_on_paper = entry.mode === 'paper';
   if (!has_cards || !card || card.revoked || !['paper', 'phone'].includes(entry.mode)) return 'bad-act';
-  if (items.some((item) => takesPiles(item) && item.rounds.some(({ status }) => status === 'open'))) return 'bad-act';
-  if (is_on_paper !== !!card.is_on_paper) Object.assign(card, { is_on_paper, mode_changed: entry.entry });
+  const marks_unused = is_on_paper && !card.was_claimed;
+  if (!marks_unused && items.some((item) => takesPiles(item) && item.rounds.some(({ status }) => status === 'open')))
+    return 'bad-act';
+  if (is_on_paper !== !!card.is_on_paper)
+    Object.assign(card, { is_on_paper, mode_changed: entry.entry, was_marked_unused: marks_unused });
   return null;
 }

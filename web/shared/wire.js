@@ -59,7 +59,7 @@ export const SOURCES_MAX = 200;
 /** @typedef {{question:number, text:string, state:QuestionState}} OwnQuestion */
 /** @typedef {OwnQuestion & {votes:number}} Question */
 /** @typedef {{type?:'questions', entry:number, list:Question[], more:number, pending?:number}} Questions `more`: how many are not listed; `pending`: for the console */
-/** @typedef {{issued:number, valid:number, claimed:number, reissued:number, revoked:number}} CardTotals */
+/** @typedef {{issued:number, valid:number, claimed:number, reissued:number, revoked:number, on_paper?:number, present?:number}} CardTotals */
 /** @typedef {{id:string, text:T, detail?:T, image?:Image, answers?:string[], from?:Source[]}} Option `from`: what it came from */
 /** @typedef {{id:string, text:T, prompt?:boolean}} Line */
 /** @typedef {{kind:string, message:Said, option?:string, details?:true}} Notice */

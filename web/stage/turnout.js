@@ -1,5 +1,6 @@
 // The numbers of "87 of 142 have voted". Pure.
 
+import { awaitedPapers } from '../shared/awaited_papers.js';
 import { electorateOf } from '../shared/electorate.js';
 import { turnoutKey, turnoutOf } from './scene.js';
 
@@ -12,6 +13,7 @@ import { turnoutKey, turnoutOf } from './scene.js';
 export function shownTurnout(scene, state) {
   const { voted, voters } = turnoutOf(scene, state.room),
     entitled = scene.item && scene.status === 'open' ? electorateOf(state, scene.item) : null;
-  if (entitled === null) return { voted, voters, key: turnoutKey(scene) };
+  const papers = scene.item && scene.status === 'open' ? awaitedPapers(state, scene.item) : 0;
+  if (entitled === null) return { voted, voters: voters + papers, key: turnoutKey(scene) };
   return { voted, voters: entitled, key: turnoutKey({ ...scene, status: 'closed' }) };
 }

@@ -11,6 +11,7 @@
 #include "server/export/content/participation_text.hpp"
 
 #include <sawt/reasons.hpp>
+#include <sawt/verdict.hpp>
 
 #include <utility>
 
@@ -164,6 +165,13 @@ strategy_table summary_table(const voice& in, const minutes& told) {
     std::vector<const decision*> votes = listed_votes(told, content::document_kind::minutes);
     std::erase_if(votes, [&](const decision* one) { return !is_in_summary_table(told, *one); });
     strategy_table table = votes_table(in, votes);
+    for (std::size_t i = 0; i < votes.size(); ++i) {
+        const std::string abstentions = content::abstentions_text(in, *votes[i]);
+        if (abstentions.empty() || !decides(votes[i]->plan) || votes[i]->is_in_survey) continue;
+        std::vector<std::string> lines = content::beside_result(in, *votes[i]);
+        lines.insert(lines.begin(), abstentions);
+        table.rows[i][2] = {came_to(in, *votes[i]), joined(lines, "\n")};
+    }
     if (content::has_check_codes(told)) return table;
     table.heads.pop_back();
     table.widths = {5, 35, 46, 14};

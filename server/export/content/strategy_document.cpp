@@ -354,6 +354,8 @@ strategy strategy_of(const voice& in, const minutes& told, content::document_kin
     document_parts parts = summary_chapter(in, told, plan, kind, all.people);
     const std::size_t summary_end = parts.size();
     append_parts(parts, main_chapters(in, told, plan, kind));
+    // Those who sign minutes also attest the history of the votes.
+    if (is_minutes) append_parts(parts, annexes(in, told, plan, kind, all.proof));
     all.signatures = is_minutes ? content::minutes_signatories(in, told)
                                 : signatories(in, told.strategy.paper, content::has_decisions(told));
     if (!plan.added.includes("signatures")) all.signatures.clear();
@@ -363,7 +365,7 @@ strategy strategy_of(const voice& in, const minutes& told, content::document_kin
         if (!plan.objectives.empty() && !plan.is_version)
             parts.back().paragraphs.push_back(in(words::pair, in(words::report_date), std::string(20, '_')));
     }
-    append_parts(parts, annexes(in, told, plan, kind, all.proof));
+    if (!is_minutes) append_parts(parts, annexes(in, told, plan, kind, all.proof));
     if (in.language() != told.strategy.language) mark_untranslated(in, told.strategy.plan, parts);
     if (plan.added.includes("originals", false))
         if (strategy_part part = original_wording(in, told); !part.table.rows.empty()) parts.push_back(std::move(part));

@@ -51,6 +51,7 @@ std::string card_counts(const voice& in, const minutes& told) {
     };
     add("issued", words::report_cards_issued, told.cards.issued);
     add("claimed", words::report_cards_claimed, told.cards.claimed);
+    if (told.cards.on_paper > 0) add("on-paper", words::report_cards_on_paper, told.cards.on_paper);
     add("reissued", words::report_cards_reissued, told.cards.reissued);
     add("revoked", words::report_cards_revoked, told.cards.revoked);
     return "<p class=\"people\">" + in(words::pair, "<b>" + escaped(in(words::report_cards)) + "</b>", counts) + "</p>";

@@ -417,7 +417,10 @@ audit_report audit::finish() const {
     report.entries = tree().size();
     report.root = tree().root();
     for (const auto& it : state_.items())
-        for (const vote_round& round : it->rounds) report.replaced += round.box->cast().superseded;
+        for (const vote_round& round : it->rounds) {
+            report.replaced += round.box->cast().superseded;
+            report.papers += round.papers;
+        }
 
     const signed_log points = read_checkpoints(report);
     std::optional<audit_fault> fault;

@@ -16,11 +16,15 @@ const voting_card* card_registry::held_by(const std::string& participant) const 
     return found == holders_.end() ? nullptr : find(found->second);
 }
 
-std::uint64_t card_registry::present() const {
-    const auto is_only_on_paper = [](const voting_card& card) {
-        return card.is_on_paper && !card.is_revoked && card.holder.empty() && card.earlier_holders.empty();
-    };
-    return totals_.claimed + static_cast<std::uint64_t>(std::count_if(cards_.begin(), cards_.end(), is_only_on_paper));
+std::uint64_t card_registry::present() const { return totals_.present(); }
+
+void card_registry::count_paper_cards() {
+    totals_.on_paper = totals_.only_on_paper = 0;
+    for (const voting_card& card : cards_) {
+        if (!card.is_on_paper || card.is_revoked) continue;
+        ++totals_.on_paper;
+        if (!card.was_ever_claimed()) ++totals_.only_on_paper;
+    }
 }
 
 bool card_registry::is_too_late(const voting_card& card, entry_number opened) {
@@ -60,7 +64,10 @@ std::string card_registry::apply(const act& command, entry_number entry) {
     voting_card& card = cards_[command.card.value_or(1) - 1];
     if (command.what == deed::card_mode) {
         const bool is_on_paper = command.mode == "paper";
-        if (std::exchange(card.is_on_paper, is_on_paper) != is_on_paper) card.mode_changed = entry;
+        if (std::exchange(card.is_on_paper, is_on_paper) == is_on_paper) return {};
+        card.mode_changed = entry;
+        card.was_marked_unused = !card.was_ever_claimed();
+        count_paper_cards();
         return {};
     }
     std::string holder = std::exchange(card.holder, {});
@@ -77,6 +84,7 @@ std::string card_registry::apply(const act& command, entry_number entry) {
         ++unclaimed_[card.group];
         if (++card.generation == 2) ++totals_.reissued;
     }
+    if (card.is_on_paper) count_paper_cards();
     return holder;
 }
 
@@ -99,6 +107,7 @@ void card_registry::apply(const participant_joined& claim, utc_seconds at) {
     if (!card.earlier_holders.empty()) return;
     card.claimed_at = at;
     ++totals_.claimed;
+    if (card.is_on_paper) count_paper_cards();
 }
 
 void card_registry::release_all() {
@@ -110,6 +119,7 @@ void card_registry::release_all() {
     }
     holders_.clear();
     totals_.claimed = 0;
+    count_paper_cards();
 }
 
 }  // namespace sawt

@@ -15,9 +15,10 @@ namespace {
 
 bool follows_meeting(const item& vote) { return decides(vote) && !is_by_tables(vote); }
 
-electorate electorate_in_force(const item& vote, const meeting_rules& meeting) {
+electorate electorate_in_force(const item& vote, const meeting_rules& meeting, bool uses_cards) {
     electorate entitled = vote.entitled;
-    if (!entitled.eligible && (follows_meeting(vote) || entitled.follows_cards)) entitled.eligible = meeting.members;
+    const bool would_count_cards = entitled.follows_cards || (uses_cards && !is_by_tables(vote));
+    if (!entitled.eligible && (follows_meeting(vote) || would_count_cards)) entitled.eligible = meeting.members;
     if (!entitled.quorum && follows_meeting(vote)) entitled.quorum = meeting.quorum;
     if (entitled.quorum && *entitled.quorum == 0) entitled.quorum.reset();
     return entitled;
@@ -62,7 +63,8 @@ secrecy workshop::secrecy_in_force(const item& vote) const {
 void workshop::apply_meeting_rules(item_state& it) {
     if (!plan_.meeting || it.rounds.empty() || it.now().status != item_status::waiting) return;
     item& vote = it.plan;
-    it.now().box = std::make_unique<ballot_box>(vote.rule, vote.weighting, electorate_in_force(vote, *plan_.meeting));
+    it.now().box =
+        std::make_unique<ballot_box>(vote.rule, vote.weighting, electorate_in_force(vote, *plan_.meeting, has_cards()));
     vote.ballots = secrecy_in_force(vote);
     if (vote.ballots != secrecy::secret) return;
     vote.live_results = false;

@@ -44,7 +44,7 @@ bool do_cards_cover(const card_registry& cards, const vote_round& round, const s
     std::map<std::string_view, std::int64_t> spare;
     std::uint64_t on_paper = 0;
     for (const voting_card& card : cards.all()) {
-        const bool was_marked = card.is_on_paper && card.mode_changed < round.opened;
+        const bool was_marked = card.is_on_paper && (card.mode_changed < round.opened || card.was_marked_unused);
         if (card.is_revoked || (round.paper != paper_mode::only && !was_marked)) continue;
         ++spare[card.group];
         ++on_paper;
@@ -123,6 +123,15 @@ void uncount_pile(const paper_pile& pile, const item& vote, vote_round& round) {
     ballots.each([&](std::string_view, const kept_ballot& kept) { add_to_box(round, kept); });
 }
 
+std::uint64_t most_papers_so_far(const workshop& state) {
+    std::uint64_t most = 0;
+    for (const auto& it : state.items())
+        for (const vote_round& round : it->rounds)
+            if (round.status == item_status::closed && round.annulled.empty() && round.paper == paper_mode::mixed)
+                most = std::max<std::uint64_t>(most, round.papers);
+    return most;
+}
+
 }  // namespace
 
 std::string_view to_text(paper_mode mode) {
@@ -194,10 +203,7 @@ void apply_pile(const act& command, entry_number entry, item_state& it) {
     }
     if (pile.state == pile_state::added) count_pile(pile, round);
     if (before == pile_state::added) uncount_pile(pile, it.plan, round);
-    if (pile.is_unfinished())
-        it.close_at_zero = false;
-    else
-        pile.papers.clear();
+    if (!pile.is_unfinished()) pile.papers.clear();
 }
 
 // What people wrote is kept when the mode changes. Choices are not, because their voters could then vote again.
@@ -215,11 +221,20 @@ std::optional<refusal> check_paper_mode(const workshop& state, const act& comman
 
 void apply_paper_mode(const act& command, item_state& it) {
     it.now().paper = command.mode == "only" ? paper_mode::only : paper_mode::mixed;
-    if (waits_for_papers(it.now())) it.close_at_zero = false;
 }
 
-bool waits_for_papers(const vote_round& round) {
-    return round.paper == paper_mode::only || round.has_unfinished_pile();
+bool waits_for_papers(const workshop& state, const item_state& it) {
+    const vote_round& round = it.now();
+    return round.paper == paper_mode::only || round.has_unfinished_pile() ||
+        (state.has_cards() && !state.plan().rules.self_paced && takes_piles(it.plan) &&
+            round.papers < state.cards().totals().on_paper);
+}
+
+bool hold_timer_for_papers(const workshop& state, item_state& it) {
+    if (!it.close_at_zero || it.rounds.empty()) return false;
+    const bool expects_more = !state.has_cards() && takes_piles(it.plan) && it.now().papers < most_papers_so_far(state);
+    it.close_at_zero = !expects_more && !waits_for_papers(state, it);
+    return !it.close_at_zero;
 }
 
 bool votes_on_paper(const item_state& vote, const voting_card& card) {

@@ -17,7 +17,11 @@ std::optional<refusal> check_paper_mode(const workshop& state, const act& comman
 void apply_paper_mode(const act& command, item_state& it);
 
 // A timer does not close such a round, because papers would be lost.
-bool waits_for_papers(const vote_round& round);
+bool waits_for_papers(const workshop& state, const item_state& it);
+
+// Makes the timer only warn in such a round, and in one without cards that has fewer papers than an earlier round.
+// Returns whether that changed the timer.
+bool hold_timer_for_papers(const workshop& state, item_state& it);
 
 // Whether this card's holder may have handed in a paper in the vote's current round, and so cannot use a device.
 bool votes_on_paper(const item_state& vote, const voting_card& card);

@@ -379,12 +379,19 @@ void workshop::take_deed(const act& done, const moment& at, applied& into) {
             planning::apply_released_project(*this, register_, *it, done, {at.number, at.at});
             if (done.set.find(R"("hidden")") != std::string::npos) touch_what_grew(done.item, into);
             break;
-        case deed::pile: apply_pile(done, at.number, *it); break;
-        case deed::paper: apply_paper_mode(done, *it); break;
+        case deed::pile:
+            apply_pile(done, at.number, *it);
+            hold_timer_for_papers(*this, *it);
+            break;
+        case deed::paper:
+            apply_paper_mode(done, *it);
+            hold_timer_for_papers(*this, *it);
+            break;
         case deed::hands: take_hands(*it, done, into); break;
         case deed::countdown:
             it->ends = *done.seconds > 0 ? done.ends : std::nullopt;
-            it->close_at_zero = done.then == "close" && !waits_for_papers(it->now());
+            it->close_at_zero = done.then == "close";
+            hold_timer_for_papers(*this, *it);
             break;
         case deed::round: {
             vote_round next;

@@ -1,5 +1,6 @@
 // How voting cards change a workshop: who may join, and how many are entitled to vote.
 #include "server/record/state/command_refusal.hpp"
+#include "server/record/state/pile_commands.hpp"
 
 #include <sawt/workshop.hpp>
 
@@ -14,14 +15,20 @@ std::optional<refusal> workshop::check_card_command(const act& command) const {
     const auto is_taking_piles = [](const auto& it) {
         return takes_piles(it->plan) && it->now().status == item_status::open;
     };
-    if (command.what == deed::card_mode && std::any_of(items_.begin(), items_.end(), is_taking_piles))
-        return refuse_command("card-mode-open", "a card changes to or from paper only between rounds");
+    const voting_card* card = cards_.find(command.card.value_or(0));
+    const bool marks_unused = command.mode == "paper" && card != nullptr && !card->was_ever_claimed();
+    if (command.what == deed::card_mode && !marks_unused && std::any_of(items_.begin(), items_.end(), is_taking_piles))
+        return refuse_command("card-mode-open", "a card that was claimed or is on paper changes only between rounds");
     return cards_.check(command);
 }
 
 void workshop::apply_card_command(const act& command, entry_number entry, applied& into) {
     into.lost_card = cards_.apply(command, entry);
-    if (command.what == deed::card_mode) return;
+    if (command.what == deed::card_mode) {
+        for (const auto& it : items_)
+            if (hold_timer_for_papers(*this, *it)) into.items.push_back(it->plan.id);
+        return;
+    }
     if (const auto holder = participants_.find(into.lost_card); holder != participants_.end()) {
         holder->second.has_lost_card = true;
         ++lost_cards_;
@@ -31,6 +38,7 @@ void workshop::apply_card_command(const act& command, entry_number entry, applie
         if (!it->rounds.empty() && it->now().status == item_status::open) {
             it->now().had_cards_changed = it->now().had_cards_changed || command.what != deed::reissue;
             update_eligible(*it);
+            hold_timer_for_papers(*this, *it);
             into.items.push_back(it->plan.id);
         }
 }

@@ -374,7 +374,7 @@ std::optional<refusal> workshop::objection_to(const act& done) const {
         case deed::pile: return check_pile(*this, done, pile_source::log);
         case deed::paper: return check_paper_mode(*this, done, *it);
         case deed::close:
-            if (done.by == "countdown" && waits_for_papers(it->now())) return refusal{reason::not_allowed, "", {}};
+            if (done.by == "countdown" && waits_for_papers(*this, *it)) return refusal{reason::not_allowed, "", {}};
             return it->now().status == item_status::waiting ? std::optional(refusal{reason::not_open, "", {}})
                                                             : std::nullopt;
         case deed::reveal:

@@ -62,6 +62,11 @@ export function ballotsFor(state, item) {
       other.form?.ballot !== 'texts' &&
       !other.in_favour &&
       !other.runoff_of &&
+      // Candidates do not belong on an unrelated ballot.
+      (item.role !== 'election' ||
+        other.role === 'election' ||
+        !other.options?.length ||
+        sourceOf(state, other) === item) &&
       other !== item &&
       !hasBallots(state, other),
   );

@@ -34,7 +34,7 @@ export function isRunoffDue(state, runoff) {
 export const dueRunoff = (state, item) => runoffsOf(state, item).find((runoff) => isRunoffDue(state, runoff));
 
 /**
- * The tied vote's question fits only if it was a single choice; "Distribute five points" does not.
+ * The tied vote's question fits only if it was a single choice or an election; "Distribute five points" does not.
  * @param {State} state @param {Item} item @returns {T}
  */
 export function runoffTitle(state, item) {
@@ -45,7 +45,7 @@ export function runoffTitle(state, item) {
   /** @param {string} lang */
   function titleIn(lang) {
     const question = typeof title === 'string' ? title : title[lang];
-    if (form?.ballot === 'choice' && question)
+    if ((form?.ballot === 'choice' || item.role === 'election') && question)
       return (repeated[lang] ?? repeated.en).replace('{title}', () => question);
     const general = places > 1 ? several : one;
     return general[lang] ?? general.en;

@@ -1,5 +1,6 @@
 // The console's dialogs for paper ballots, and the banner that leads to them.
 
+import { awaitedPapers } from '../../shared/awaited_papers.js';
 import { isPaperOnly } from '../../shared/paper.js';
 import { isByTables } from '../../shared/projects.js';
 import { InviteAssistant } from '../assistant/link_dialog.jsx';
@@ -160,8 +161,22 @@ export function PaperBanner({ item }) {
       />
     );
   const awaited = isByTables(item) ? (item.options?.length ?? 0) : peopleIn(state);
-  if (!hasLostPhones(state) || total >= awaited) return null;
+  if (hasLostPhones(state) && total < awaited)
+    return (
+      <Banner
+        data-paper="phones-lost"
+        role="status"
+        text={t('paper_phones_lost')}
+        list={[paperOnlyButton(desk, item)]}
+      />
+    );
+  const papers = awaitedPapers(state, item);
+  if (papers === 0) return null;
   return (
-    <Banner data-paper="phones-lost" role="status" text={t('paper_phones_lost')} list={[paperOnlyButton(desk, item)]} />
+    <Banner
+      data-paper="awaited"
+      text={sentences(`${t('paper_waiting', { count: papers })}.`, item.ends !== undefined && t('paper_timer_waits'))}
+      list={[entry]}
+    />
   );
 }

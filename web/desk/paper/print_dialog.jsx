@@ -95,6 +95,7 @@ export function PrintBallotsDialog({ only }) {
         />
       )}
       <Note text={t('paper_print_hint')} />
+      <Note text={state.workshop?.admission === 'cards' && t('pile_cards')} />
     </Dialog>
   );
 }

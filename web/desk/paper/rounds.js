@@ -1,14 +1,13 @@
 // Which votes take paper ballots, and where their piles stand. Pure.
 
+import { hasPaperBallot } from '../../shared/awaited_papers.js';
 import { isPaperOnly } from '../../shared/paper.js';
 import { itemsInOrder, tallyOf } from '../../shared/store.js';
 
 /** @param {Item} item */
 const currentRound = (item) => item.rounds?.[item.round - 1];
 
-/** Other votes are entered in the shared tablet's form. @param {Item} item */
-export const hasPaperBallot = ({ form, secrecy }) =>
-  ['choice', 'approval', 'dots'].includes(form?.ballot ?? '') && secrecy !== 'named';
+export { hasPaperBallot };
 
 /** @param {Item} item @param {State} state */
 export const takesPiles = (item, state) =>

@@ -151,9 +151,27 @@ export function withQuestionType(draft, type, is_survey) {
   return { ...next, rules: { ...next.rules, [method]: { ...rulesOf(next), ...params } } };
 }
 
+const RULES_OF_ANY_METHOD = ['seats', 'majority', 'majority_rule', 'majority_of', 'tie_break', 'eligible', 'quorum'];
+
+/** Keeps the rules that were set, where the new method has them too. @param {Draft} before @param {Draft} next @returns {Draft} */
+function withRulesKept(before, next) {
+  const [old, defaults, rules] = [before, { ...before, rules: {} }, next].map(rulesOf);
+  const kept = RULES_OF_ANY_METHOD.filter(
+    (name) =>
+      name in old &&
+      name in rules &&
+      (old[name] !== defaults[name] || (name === 'seats' && before.value.role === 'election')),
+  ).map((name) => [name, old[name]]);
+  if (kept.length === 0) return next;
+  return { ...next, rules: { ...next.rules, [next.method]: { ...rules, ...Object.fromEntries(kept) } } };
+}
+
 /** When a vote becomes a budget, options such as "Laboratory; 120000" give up their costs. @param {Draft} draft @param {string} method @returns {Draft} */
 export function withMethod(draft, method, is_survey = false) {
-  const next = { ...withValue(draft, purposeAfterChange(draft.value, draft.method, method, is_survey)), method },
+  const next = withRulesKept(draft, {
+      ...withValue(draft, purposeAfterChange(draft.value, draft.method, method, is_survey)),
+      method,
+    }),
     { languages } = draft;
   /** @type {Definition[]} */
   const options = draft.value.options ?? [];

@@ -39,7 +39,13 @@ export function Turnout({ vote }) {
             {t('frozen_now')} · {since > 0 ? t('since', { n: since }) : t('since_none')}
           </p>
         )}
-        {room.cards && <Note class="small" data-part="cards" text={t('cards_in_use', room.cards)} />}
+        {room.cards && (
+          <Note
+            class="small"
+            data-part="cards"
+            text={t('cards_in_use', { ...room.cards, claimed: room.cards.present ?? room.cards.claimed })}
+          />
+        )}
       </div>
       {is_secret && <Note data-part="unrecorded" text={t('secret_groups')} />}
       <Groups vote={is_secret || isByTables(vote) || vote?.status === 'waiting' ? null : vote} />

@@ -1,6 +1,7 @@
 // How many have voted, of how many: while voting is open of those who are here, once it is closed of those who could vote then. Pure but
 // for the words.
 
+import { awaitedPapers } from '../../shared/awaited_papers.js';
 import { electorateOf } from '../../shared/electorate.js';
 import { isPaperOnly } from '../../shared/paper.js';
 import { isByTables } from '../../shared/projects.js';
@@ -9,7 +10,7 @@ import { hasLostPhones } from '../paper/rounds.js';
 import { progressOf, tablesOf } from '../projects/model.js';
 import { verbOf } from './verbs.js';
 
-/** @typedef {{voted: number, of: number, here: boolean, present?: number, incomplete?: number, cut_off?: number, tablet?: number, channels?: import('../../shared/wire.js').Channels}} Turnout here: of those who are here now; present: how many those are, where `of` is a fixed electorate; incomplete: projects with gaps; cut_off: online participants who cannot vote; tablet: people who used the shared tablet before and have not in this round */
+/** @typedef {{voted: number, of: number, here: boolean, present?: number, incomplete?: number, cut_off?: number, tablet?: number, papers?: number, channels?: import('../../shared/wire.js').Channels}} Turnout here: of those who are here now; present: how many those are, where `of` is a fixed electorate; incomplete: projects with gaps; cut_off: online participants who cannot vote; tablet: people who used the shared tablet before and have not in this round; papers: those of the missing who vote on paper */
 
 /** The shared tablet's users have no connection to count, so its busiest round says how many they are. @param {State} state */
 const tabletUsers = ({ items }) =>
@@ -41,8 +42,10 @@ export function turnoutOf(state, item, round = item.round) {
   // A join sends no new tally, so an open question of a survey takes the room's number too.
   const is_growing = item.status === 'waiting' || (item.status === 'open' && state.workshop?.self_paced);
   const could = is_growing && round === item.round ? people : (tally?.voters ?? people);
+  const papers = round === item.round ? awaitedPapers(state, item) : 0,
+    expected = papers > 0 ? Math.max(voted, room.here ?? 0) + papers : room.here;
   // When all phones drop out at once, their owners are still in the room.
-  const present = hasLostPhones(state) && !isByTables(item) && !room.cut_off ? people : room.here;
+  const present = hasLostPhones(state) && !isByTables(item) && !room.cut_off ? people : expected;
   const entitled = item.status !== 'closed' && round === item.round ? electorateOf(state, item) : null,
     of = entitled ?? (here ? Math.max(voted, present ?? 0) : is_growing ? Math.max(voted, could) : could);
   const { incomplete } = progressOf(state, item, round),
@@ -59,6 +62,7 @@ export function turnoutOf(state, item, round = item.round) {
     ...(incomplete > 0 ? { incomplete } : {}),
     ...(cut_off > 0 ? { cut_off } : {}),
     ...(tablet > 0 ? { tablet } : {}),
+    ...(papers > 0 ? { papers } : {}),
     ...(tally?.channels ? { channels: tally.channels } : {}),
   };
 }
@@ -68,14 +72,15 @@ export const turnoutWords = (i18n, item, { voted, of, here }) =>
   i18n.t(verbOf(item, here ? 'voted_here' : 'voted_of'), { voted, voters: of });
 
 /** Also true before the first ballot. @param {Turnout} turnout */
-export const isAnyoneMissing = ({ voted, of, present = of, incomplete, cut_off, tablet }) =>
-  voted === 0 || voted < present || Boolean(incomplete || cut_off || tablet);
+export const isAnyoneMissing = ({ voted, of, present = of, incomplete, cut_off, tablet, papers }) =>
+  voted === 0 || voted < present || Boolean(incomplete || cut_off || tablet || papers);
 
 /** How many are still missing, in words. @param {I18n} i18n @param {Item} item @param {Turnout} turnout */
-export function missingWords(i18n, item, { voted, of: all, present, incomplete, cut_off, tablet }) {
+export function missingWords(i18n, item, { voted, of: all, present, incomplete, cut_off, tablet, papers }) {
   const of = present ?? all; // nobody waits for those who stayed away
   const waiting = [
     of > voted && i18n.t(verbOf(item, 'not_yet'), { n: of - voted }),
+    papers && i18n.t('paper_waiting', { count: papers }),
     tablet && i18n.t('tablet_waiting', { count: tablet }),
     cut_off && i18n.t('online_waiting', { count: cut_off }),
   ].filter(Boolean);

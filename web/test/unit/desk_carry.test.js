@@ -500,3 +500,12 @@ test('a new tie is asked about again', () => {
   );
   assert.equal(sent(state, begun(state)).wrong[0].key, 'carry_asks_first');
 });
+
+test('an election names its runoff, and its candidates are not offered to an unrelated poll', () => {
+  const state = stateOf(
+    closed(vote('board', 'approval', { role: 'election' }), {}),
+    vote('lunch', 'plurality', { options: [{ id: 'a', text: 'Rice' }] }),
+  );
+  assert.equal(Object(runoffTitle(state, state.items.board)).en, 'Runoff: board');
+  assert.deepEqual(ballotsFor(state, state.items.board), []);
+});

@@ -82,3 +82,20 @@ test('editing a vote that is only worded as a motion does not change its rule', 
   assert.equal(definitionOf(item).in_favour, 'yes');
   assert.deepEqual(definitionOf({ ...item, implied_motion: true }), { id: 'v', kind: 'vote', method: 'plurality' });
 });
+
+test('an election keeps its seats when its type changes', () => {
+  const draft = createDraft(
+    {
+      id: 'v',
+      kind: 'vote',
+      method: 'plurality',
+      role: 'election',
+      title: 'Q',
+      options: rows(...'abcde'),
+      params: { seats: 3 },
+    },
+    { languages, suffix: '', cards: false },
+  );
+  for (const method of ['approval', 'dots'])
+    assert.equal(build(withMethod(draft, method)).what.params.seats, 3, method);
+});
