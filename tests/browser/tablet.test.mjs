@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { agendaOf, poll } from '../support/agenda.mjs';
 import { agenda } from './room/agenda.mjs';
 import { settle, violations } from './room/axe.mjs';
 import { Link } from './room/link.mjs';
@@ -78,6 +79,50 @@ inEachEngine('a tablet that goes round', (place) => {
     await tablet.seesView('rest');
     await desk.act('open', { item: 'several' });
     await tablet.seesView('group');
+  });
+
+  test('asks about a repeated name, and opens the next paper-only vote without the thanks', async (t) => {
+    const running = await server(t, agendaOf([poll('named', { secrecy: 'named' }), poll('later')])),
+      desk = await facilitator(t, running),
+      { pages } = await desk.connection.waitFor('the welcome', ({ type }) => type === 'welcome');
+    await desk.act('open', { item: 'named' });
+    const tablet = await tabletAt(place, t, running.address('phone') + new URL(pages.tablet.url).hash);
+    for (const [choice, answer] of [['a'], ['b', 'correct-earlier'], ['b', 'other-person']]) {
+      if (answer) await next(tablet);
+      await tablet.seesPaper();
+      await tablet.page.eval(() => {
+        const field = document.querySelector('[data-name]');
+        field.value = 'Sample name';
+        field.dispatchEvent(new Event('input'));
+      });
+      await tablet.marks({ choice });
+      await tablet.click('[data-action="send"]');
+      if (answer) await tablet.click(`[data-action="${answer}"]`);
+    }
+    await tablet.seesView('pass');
+    await desk.act('close', { item: 'named' });
+    assert.deepEqual(await countsOf(running, 'named'), { a: 0, b: 2 });
+    await desk.act('paper', { item: 'later', mode: 'only' });
+    await desk.act('open', { item: 'later' });
+    await tablet.seesView('vote');
+  });
+
+  test('a phone whose ballot waited during the change to paper says that it was not counted', async (t) => {
+    const { running, desk } = await hall(t),
+      link = await Link.open({ port: running.port });
+    atEnd(t, () => link.close());
+    const phone = await tabletAt(place, t, running.address('phone', { port: link.port }));
+    await phone.joins('tanneries');
+    await phone.marks({ choice: 'lab' });
+    await phone.sees('its connection', () => document.body.dataset.link === 'socket');
+    link.stall();
+    await phone.send();
+    await desk.act('paper', { item: 'one', mode: 'only' });
+    link.flow();
+    await phone.sees(
+      'the refusal',
+      () => !!document.querySelector('[data-view="paper-only"] [data-refusal]')?.offsetParent,
+    );
   });
 
   test('begins anew where somebody walked away, and is not passed on before the vote is counted', async (t) => {

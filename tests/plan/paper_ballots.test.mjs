@@ -101,9 +101,14 @@ for (const secrecy of ['pseudonymous', 'secret'])
     await desk.act('reveal', { item: 'v' });
     for (const name of ['report.html', 'strategy.docx', 'slides.pptx', 'log.xlsx', 'votes.xlsx', 'votes.csv']) {
       const text = await documentText(server, name);
-      assert.ok(/Paper ballots: 6\.[^]*Spoiled papers: 2\./.test(text), name);
+      assert.ok(/Paper ballots: 6\.[^]*Spoiled papers among them: 2\./.test(text), name);
       assert.ok(!/Abstentions \(blank\):? 3/.test(text), name);
     }
+    assert.deepEqual((await documentText(server, 'report.html')).match(/(?<=Paper ballots )(added|withdrawn): \d/g), [
+      'added: 6',
+      'added: 2',
+      'withdrawn: 2',
+    ]);
     for (const name of ['votes.csv', 'log.csv'])
       assert.equal((await server.read(name)).match(/,spoiled,/g).length, 2, name);
     await assertRecountAgrees(server);
@@ -153,6 +158,9 @@ test('twenty people who change to paper or to the tablet stay twenty', async (t)
   ];
   for (const { ballots, voters } of rounds) assert.deepEqual([ballots, voters], [20, 20]);
   assert.match(await documentText(server, 'strategy.docx'), /Not opened ?0 of 20/);
+  const report = await documentText(server, 'report.html');
+  assert.doesNotMatch(report, /20 on the tablet/);
+  assert.match(report, /Larger groups may be combined too/);
   await hold('v4', onTablet);
   assert.equal(await attendanceOf(server), 20);
   await assertRecountAgrees(server);
@@ -208,7 +216,7 @@ test('working groups whose projects were typed from paper have responded', async
   await hold('tables', (item) => desk.act('project', { item, option: 'a-1', base: 0, set: { what: 'A lab' } }), 'only');
   const report = await documentText(server, 'report.html');
   assert.match(report, /1 of 2/);
-  assert.doesNotMatch(report, /No votes counted/);
+  assert.doesNotMatch(report, /No votes counted|No ballots were counted/);
   await assertRecountAgrees(server);
 });
 

@@ -19,7 +19,8 @@ const PARTS = {
     'reasons',
     ...ROOM_SECTIONS.filter((name) => name.startsWith('phone')),
   ].join('+'),
-  stage: 'methods+core+result+swot+pages+phone/scores+sheet+notices+pictures+wall+costs+plan+loose_ends+reasons+stage',
+  stage:
+    'methods+core+result+swot+pages+phone/scores+phone/writing+sheet+notices+pictures+wall+costs+plan+loose_ends+reasons+stage',
   stock: 'core+scales+swot+costs+project_detail+covers+reasons+cards+ballots',
 };
 

@@ -2,6 +2,7 @@
 
 import { awaitedPapers } from '../shared/awaited_papers.js';
 import { electorateOf } from '../shared/electorate.js';
+import { countsEveryone } from '../shared/outage.js';
 import { turnoutKey, turnoutOf } from './scene.js';
 
 /** @typedef {import('./scene.js').Scene} Scene */
@@ -14,6 +15,8 @@ export function shownTurnout(scene, state) {
   const { voted, voters } = turnoutOf(scene, state.room),
     entitled = scene.item && scene.status === 'open' ? electorateOf(state, scene.item) : null;
   const papers = scene.item && scene.status === 'open' ? awaitedPapers(state, scene.item) : 0;
-  if (entitled === null) return { voted, voters: voters + papers, key: turnoutKey(scene) };
+  const is_outage = scene.status === 'open' && countsEveryone(state, scene.item),
+    present = is_outage ? Math.max(voted, state.room.people ?? state.room.voters) : voters + papers;
+  if (entitled === null) return { voted, voters: present, key: turnoutKey(scene) };
   return { voted, voters: entitled, key: turnoutKey({ ...scene, status: 'closed' }) };
 }

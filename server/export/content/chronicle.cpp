@@ -116,6 +116,11 @@ void chronicle::remember_act(const entry& what, const act& done, const applied& 
         steps_.push_back({what.number, what.at, *did.done, done.by, item, round, done.option.value_or(""),
             *did.done == deed::annul || *did.done == deed::cover ? done.text : local_text{}, deck_of(item),
             done.card.value_or(0)});
+    if (did.done == deed::pile && it != nullptr)
+        if (const paper_pile* pile = it->now().pile(done.pile); pile != nullptr && !pile->is_unfinished()) {
+            steps_.back().papers = pile->count;
+            steps_.back().is_withdrawal = pile->state == pile_state::withdrawn;
+        }
     subjects_.emplace(what.number, std::pair(std::move(item), round));
 }
 

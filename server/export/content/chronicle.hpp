@@ -25,10 +25,12 @@ struct step {
     std::string by;
     std::string item;  // "" for none
     round_number round = 0;
-    std::string option;      // of an amended spelling, or of what is void
-    local_text why;          // of what was made void
-    std::string deck{};      // if the item is a page of one
-    std::uint32_t card = 0;  // that was reissued or revoked
+    std::string option;        // of an amended spelling, or of what is void
+    local_text why;            // of what was made void
+    std::string deck{};        // if the item is a page of one
+    std::uint32_t card = 0;    // that was reissued or revoked
+    std::uint64_t papers = 0;  // of a pile that was added or withdrawn
+    bool is_withdrawal = false;
 };
 
 // What the participant list says of a voting card. It is not in the log.

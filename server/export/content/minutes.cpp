@@ -102,6 +102,10 @@ decision decision_of(const chronicle& of, const item_state& it, const vote_round
     const round_turnout cast = turnout_of(of.state(), it, round);
     told.ballots = cast.ballots;
     told.by_channel = cast.by_channel;
+    if (round.paper == paper_mode::only) {  // the tablet's form only served to type the papers
+        told.by_channel.paper += told.by_channel.tablet;
+        told.by_channel.tablet = 0;
+    }
     told.voters = cast.voters;
     told.basis = cast.basis;
     told.refused = refused_in(of, it.plan, round);

@@ -13,7 +13,13 @@ namespace sawt::exporting {
 namespace {
 
 // Where the stage stood is no part of a decision; all of it is in the log.
-bool is_told(deed what) { return !properties_of(what).has(command_flag::unreported); }
+bool is_told(const step& one) { return one.papers > 0 || !properties_of(one.what).has(command_flag::unreported); }
+
+std::string reported_step_name(const voice& in, const step& one) {
+    if (one.papers == 0) return std::string(deed_name(in, one.what));
+    if (one.is_withdrawal) return in(words::pair, in(words::did_withdraw_pile), in.number(one.papers));
+    return in(words::pair, in(words::did_add_pile), in.number(one.papers));
+}
 
 std::string heads(const voice& in, std::initializer_list<word> names) {
     std::string html = "<thead><tr>";
@@ -79,7 +85,7 @@ struct step_row {
 std::vector<step_row> step_rows(const minutes& told) {
     std::vector<step_row> rows;
     for (const step& one : told.steps) {
-        if (!is_told(one.what)) continue;
+        if (!is_told(one)) continue;
         const auto same = std::find_if(rows.rbegin(), rows.rend(), [&](const step_row& row) {
             return one.deck.empty() || row.first->deck != one.deck || row.first->what == one.what;
         });
@@ -98,7 +104,7 @@ std::string steps(const voice& in, const minutes& told) {
     for (const auto& [first, slides] : step_rows(told)) {
         const step& one = *first;
         html += "<tr><td class=\"num\">" + in.number(one.entry) + "</td><td>" + left_to_right(in.time(one.at)) +
-            "</td><td>" + escaped(actor_name(in, one.by)) + "</td><td>" + escaped(deed_name(in, one.what)) +
+            "</td><td>" + escaped(actor_name(in, one.by)) + "</td><td>" + escaped(reported_step_name(in, one)) +
             (one.option.empty() ? "" : " " + left_to_right(one.option)) +
             (one.card == 0 ? "" : " · " + escaped(voter_label(in, "", one.card))) +
             (slides > 1 ? " · " + escaped(in(words::report_slides, rational(slides))) : "") +
@@ -118,6 +124,7 @@ std::string how_to_verify(const voice& in, const minutes& told) {
     html += "</ol>";
     if (!told.plan.groups.empty())
         html += "<p class=\"soft\">" + escaped(in(words::protection, in.number(told.plan.rules.group_limit))) + " " +
+            (told.plan.rules.group_limit > 1 ? escaped(in(words::protection_larger)) + " " : std::string()) +
             escaped(in(told.plan.rules.cards ? words::per_card : words::per_device)) + "</p>";
     return html;
 }

@@ -69,6 +69,9 @@ telling tell_all(const facts& f) {
     if (!asks_for_number(f.what())) tell_groups(f, t);
     tell_common_ground(f, t);
     if (f.cast().counted() > 0) return t;
+    // Projects that the facilitator typed are a result without any ballot.
+    if (is_by_tables(f.what()))
+        return {.how = std::move(t.how), .decided = {}, .tie = {}, .margin = {}, .robust = {}, .equal = {}};
     // The rules are the rules; all else would be said of nothing.
     return {
         .how = std::move(t.how), .decided = {{say::no_ballots}}, .tie = {}, .margin = {}, .robust = {}, .equal = {}};

@@ -1,6 +1,7 @@
 // The console's dialogs for paper ballots, and the banner that leads to them.
 
 import { awaitedPapers } from '../../shared/awaited_papers.js';
+import { hasLostPhones, writesGroup } from '../../shared/outage.js';
 import { isPaperOnly } from '../../shared/paper.js';
 import { isByTables } from '../../shared/projects.js';
 import { InviteAssistant } from '../assistant/link_dialog.jsx';
@@ -11,17 +12,7 @@ import { Note } from '../components/text.jsx';
 import { stockMessage } from '../editor/stock_texts.js';
 import { askOrThrow } from '../state/ask.js';
 import { hasTooFewToClose } from '../state/warnings.js';
-import {
-  ballotsIn,
-  groupsOn,
-  hasLostPhones,
-  hasPaperBallot,
-  peopleIn,
-  pilesOf,
-  takesPiles,
-  uncountedPapers,
-  usesPaper,
-} from './rounds.js';
+import { ballotsIn, hasPaperBallot, peopleIn, pilesOf, takesPiles, uncountedPapers, usesPaper } from './rounds.js';
 import { entryButton, keepsAnswers, paperOnlyButton, paperStep } from './steps.js';
 import { Teller } from './teller.jsx';
 
@@ -31,12 +22,9 @@ const sentences = (...all) => all.filter(Boolean).join(' ');
 /** What to tell the room. @param {Desk} desk @param {Item} item */
 function instructions({ t, state }, item) {
   if (isByTables(item)) return t('paper_how_tables');
-  if (!hasPaperBallot(item)) return t('paper_how_form');
-  return sentences(
-    t('paper_how_piles'),
-    item.form?.ballot === 'dots' && t('paper_how_dots'),
-    groupsOn(state, item).length > 0 && t('paper_how_group'),
-  );
+  const group = writesGroup(state, item) && t('paper_how_group');
+  if (!hasPaperBallot(item)) return sentences(t('paper_how_form'), group);
+  return sentences(t('paper_how_piles'), item.form?.ballot === 'dots' && t('paper_how_dots'), group);
 }
 
 /** @param {Desk} desk @param {Item} item */

@@ -32,9 +32,6 @@ export const ballotsIn = (state, item) => tallyOf(state, item.id)?.ballots ?? cu
 /** @param {State} state */
 export const peopleIn = ({ room }) => room.people ?? room.voters;
 
-/** A few connections may outlast the Wi-Fi, such as a tab on this computer. @param {State} state */
-export const hasLostPhones = (state) => peopleIn(state) >= 3 && state.room.connected <= peopleIn(state) / 5;
-
 /** After a paper-only round the next vote is one too, until most phones are back. @param {State} state @param {Item} item */
 export function opensOnPaper(state, item) {
   if (item.status !== 'waiting' || usesPaper(item)) return isPaperOnly(item);

@@ -15,6 +15,7 @@ import { changesOf } from '../ideas/source_changes.js';
 import { DraftList } from '../prepare/draft_list.jsx';
 import { trackButtons } from '../projects/track_buttons.js';
 import { isShown, isWaitingForOptions } from '../state/steps.js';
+import { turnoutOf } from '../state/turnout.js';
 import { roundOf, selecting } from '../state/ui.js';
 import { QuickQuestion } from './quick_question.jsx';
 
@@ -102,7 +103,7 @@ function Row({ row, number, items, current }) {
 function factsOf({ i18n, state }, item) {
   if (item.kind !== 'vote') return [i18n.t(item.questions ? 'qa_title' : `kind_${item.kind}`)];
   if (isWaitingForOptions(item)) return [badgeText(i18n, item), i18n.t('waits_options')];
-  const n = tallyOf(state, item.id)?.ballots ?? roundOf(item, item.round)?.ballots ?? 0,
+  const n = tallyOf(state, item.id) ? turnoutOf(state, item).voted : (roundOf(item, item.round)?.ballots ?? 0),
     is_waiting = item.status === 'waiting';
   return [
     changesOf(state, item) && i18n.t('is_outdated'),

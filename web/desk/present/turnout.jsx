@@ -2,6 +2,7 @@
 
 import { channelWords } from '../../shared/channels.js';
 import { groupName } from '../../shared/group_table.js';
+import { presentInGroup } from '../../shared/outage.js';
 import { isByTables } from '../../shared/projects.js';
 import { secrecyOf } from '../../shared/secrecy.js';
 import { tallyOf } from '../../shared/store.js';
@@ -90,7 +91,7 @@ function groupsOf({ i18n, state, ui }, vote) {
       id,
       name: nameOf(id),
       voted,
-      of: Math.max(voted, workshop?.self_paced ? voters : here),
+      of: Math.max(voted, presentInGroup(state, vote, { voters, here })),
     }));
   const parts = tallyOf(state, vote.id, viewedRound(vote, ui))?.groups ?? [],
     counted = new Set(parts.flatMap(({ id, merged = [] }) => [id, ...merged]));

@@ -3,10 +3,10 @@
 
 import { awaitedPapers } from '../../shared/awaited_papers.js';
 import { electorateOf } from '../../shared/electorate.js';
+import { countsEveryone } from '../../shared/outage.js';
 import { isPaperOnly } from '../../shared/paper.js';
 import { isByTables } from '../../shared/projects.js';
 import { tallyOf } from '../../shared/store.js';
-import { hasLostPhones } from '../paper/rounds.js';
 import { progressOf, tablesOf } from '../projects/model.js';
 import { verbOf } from './verbs.js';
 
@@ -44,8 +44,7 @@ export function turnoutOf(state, item, round = item.round) {
   const could = is_growing && round === item.round ? people : (tally?.voters ?? people);
   const papers = round === item.round ? awaitedPapers(state, item) : 0,
     expected = papers > 0 ? Math.max(voted, room.here ?? 0) + papers : room.here;
-  // When all phones drop out at once, their owners are still in the room.
-  const present = hasLostPhones(state) && !isByTables(item) && !room.cut_off ? people : expected;
+  const present = countsEveryone(state, item) ? people : expected;
   const entitled = item.status !== 'closed' && round === item.round ? electorateOf(state, item) : null,
     of = entitled ?? (here ? Math.max(voted, present ?? 0) : is_growing ? Math.max(voted, could) : could);
   const { incomplete } = progressOf(state, item, round),

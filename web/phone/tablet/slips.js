@@ -18,6 +18,9 @@ const counterOf = ({ code }) => (counters[code] ??= openStorage(`sawt.${code}.ta
 /** @param {Session} session @returns {string[]} */
 const countedFor = ({ storage }) => storage.get(COUNTED) ?? [];
 
+/** @param {Session} session @param {string} key of the round */
+export const markCounted = (session, key) => session.storage.set(COUNTED, [...countedFor(session), key]);
+
 /** Adds each ballot of the current person once. @param {Session} session */
 export function countBallots(session) {
   const counter = counterOf(session);
@@ -28,7 +31,7 @@ export function countBallots(session) {
     const replaces = you?.card && !addUsedCard(session.code, key, you.card); // this card's ballot of an earlier turn
     if (!replaces) counter.set(key, counter.get(key) + 1);
     counter.set('last', key);
-    session.storage.set(COUNTED, [...countedFor(session), key]);
+    markCounted(session, key);
   }
 }
 

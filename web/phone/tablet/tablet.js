@@ -3,7 +3,9 @@
 // yet is not forgotten, and the tablet is not passed on before.
 
 import { el, setAttr, setShown, setText } from '../../shared/dom.js';
+import { isPaperOnly } from '../../shared/paper.js';
 import { itemsInOrder } from '../../shared/store.js';
+import { watchNames } from './corrections.js';
 import { ballotsRecorded, countBallots } from './slips.js';
 
 export { words } from '#words/phone/tablet';
@@ -34,6 +36,12 @@ export function turnOf(view, session) {
   return { name: all.some(({ name }) => name === 'counted') ? 'pass' : 'rest', item: null, round: 0 };
 }
 
+/** Whoever types papers passes nothing on, so the thanks end when the next paper-only vote opens. @param {Session} session */
+export const hasOutdatedThanks = (session) =>
+  !!session.storage.get(DONE) &&
+  session.heard &&
+  standings(session).some(({ item, name }) => item.status === 'open' && isPaperOnly(item) && name === 'draft');
+
 /** Everything of this person goes, and the next one comes in by a connection of their own. @param {Context} context */
 export function forget({ session, again }) {
   session.storage.clear();
@@ -58,6 +66,7 @@ export function createTurn(context) {
   return {
     root,
     update() {
+      queueMicrotask(() => !document.hidden && hasOutdatedThanks(session) && forget(context));
       setText(title, i18n.t(passes ? 'tablet_thanks' : 'tablet_rest'));
       setText(text, i18n.t(passes ? 'tablet_pass' : 'tablet_rest_text'));
       setShown(next, passes);
@@ -73,6 +82,7 @@ export function showBetween(place, context, state, { name, shown = '' }) {
     waits = !session.outbox.empty,
     late = name === 'closed';
   countBallots(session);
+  watchNames(context, state.items[shown]);
   if (!place.firstElementChild)
     place.append(
       el('strong'),

@@ -4,6 +4,7 @@ import { useState } from 'preact/hooks';
 
 import { isNumberQuestion } from '../../shared/histogram.js';
 import { imageUrl } from '../../shared/images.js';
+import { isPaperOnly } from '../../shared/paper.js';
 import { pendingText, staysHidden } from '../../shared/result_status.js';
 import { ruleParts } from '../../shared/rules.js';
 import { FitList } from '../components/fit_list.jsx';
@@ -13,7 +14,7 @@ import { UserText } from '../components/user_text.jsx';
 import { usePage, useProjector } from '../context.js';
 import { needsOptionNumbers } from '../facts.js';
 import { sizesFrom } from '../fit.js';
-import { turnoutOf } from '../scene.js';
+import { shownTurnout } from '../turnout.js';
 import { useFit } from '../use_fit.js';
 import { Briefing } from './briefing.jsx';
 import { ENVELOPES_MAX, envelopeGrid, lastText } from './idea_layouts.js';
@@ -133,7 +134,8 @@ export function EnvelopesView(props) {
   const { i18n, now } = useProjector();
   const { scene, state } = props,
     { room } = state,
-    { voted, voters } = turnoutOf(scene, room);
+    { voted, voters } = shownTurnout(scene, state),
+    options = scene.status !== 'closed' && isPaperOnly(scene.item) ? scene.item?.reasons : undefined;
   let standing = '';
   if (scene.status === 'closed')
     standing = i18n.t(staysHidden(state, scene.item, scene.tally) ? 'stays_hidden' : 'envelopes_wait');
@@ -141,7 +143,11 @@ export function EnvelopesView(props) {
     standing = lastText(i18n, now() - room.last);
   return (
     <Voting {...props} standing={standing}>
-      <Envelopes count={voted} expected={scene.status === 'closed' ? voted : voters} />
+      {options?.length ? (
+        <Options options={options} numbered={false} />
+      ) : (
+        <Envelopes count={voted} expected={scene.status === 'closed' ? voted : voters} />
+      )}
     </Voting>
   );
 }
