@@ -267,6 +267,11 @@ void member_registry::count_out(member_id id, const member& who) {
 bool member_registry::is_awaited(const core::pseudonym& participant, std::uint32_t group) const {
     if (lacks_group(group) || pending_.is_outside(participant)) return false;
     if (disclosure::sees_own_history(state_, disclosure::audience::tablet)) return true;
+    // The holder of a card on paper is awaited as a paper, even if their phone is connected.
+    if (const voting_card* card = state_.cards().held_by(core::to_text(participant));
+        card != nullptr && card->is_on_paper)
+        if (const item_state* vote = state_.find(watched_.first); vote != nullptr && takes_piles(vote->plan))
+            return false;
     const auto known = state_.participants().find(core::to_text(participant));
     return known != state_.participants().end() && !known->second.on_tablet;
 }

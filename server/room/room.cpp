@@ -225,6 +225,7 @@ void room::apply(const flight& what, const log::placed& place, std::int64_t now_
     if (did.done || did.opened) last_act_ = place.at.number;
     if (did.done == deed::open || did.done == deed::close) members_.forget_casters();
     if (did.done == deed::close) members_.forget_cut_off();
+    if (did.done == deed::card_mode) members_.watch(true);
     if (regroups && did.done) members_.regroup(groups);
     const bool ends_survey = did.done == deed::close && state_.plan().rules.self_paced;
     if (did.done == deed::reset) dismiss_voters();
