@@ -96,7 +96,8 @@ void limit_board(idea_board& board) {
         bytes -= bytes_of(board.ideas.back());
         board.ideas.pop_back();
     }
-    std::ranges::sort(board.ideas, {}, &board_idea::term);
+    std::sort(board.ideas.begin(), board.ideas.end(),
+        [](const board_idea& a, const board_idea& b) { return a.term < b.term; });
 }
 
 // The command is a valid `sort`.
@@ -108,9 +109,9 @@ bool mixes_categories(const act& command, const item& vote, const vote_round& ro
     if (wanted.empty()) return false;
     if (const auto from = round.stacks.find_topic(what.value("from", std::string())))
         return board.topic(*from).category != wanted;
-    return std::ranges::any_of(command.texts, [&](const std::string& text) {
+    return std::any_of(command.texts.begin(), command.texts.end(), [&](const std::string& text) {
         const board_idea one = board.idea(term_in(vote, text));
-        return std::ranges::count(one.categories, wanted) == 0;
+        return std::count(one.categories.begin(), one.categories.end(), wanted) == 0;
     });
 }
 
@@ -124,16 +125,16 @@ bool changes_opened_vote(const workshop& state, const act& command, const item& 
         changed.insert(round.stacks.all()[*whole].begin(), round.stacks.all()[*whole].end());
     const auto is_changed = [&](const option_source& from) {
         return from.item == vote.id && from.round == round.number &&
-            std::ranges::any_of(
-                from.options, [&](const std::string& text) { return changed.contains(term_in(vote, text)); });
+            std::any_of(from.options.begin(), from.options.end(),
+                [&](const std::string& text) { return changed.contains(term_in(vote, text)); });
     };
     const auto was_held = [](const vote_round& one) {
         return one.status != item_status::waiting && one.annulled.empty();
     };
-    return std::ranges::any_of(state.items(), [&](const auto& other) {
-        return std::ranges::any_of(other->rounds, was_held) &&
-            std::ranges::any_of(
-                other->plan.options, [&](const option& one) { return std::ranges::any_of(one.from, is_changed); });
+    return std::any_of(state.items().begin(), state.items().end(), [&](const auto& other) {
+        return std::any_of(other->rounds.begin(), other->rounds.end(), was_held) &&
+            std::any_of(other->plan.options.begin(), other->plan.options.end(),
+                [&](const option& one) { return std::any_of(one.from.begin(), one.from.end(), is_changed); });
     });
 }
 

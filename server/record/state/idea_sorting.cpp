@@ -54,9 +54,9 @@ std::optional<refusal> check_wording(const item& vote, const std::string& text) 
 
 std::optional<refusal> check_category(const item& vote, const std::string& id) {
     const std::vector<category> all = categories_of(vote);
-    const bool fits = asks_for_reasons(vote)
-        ? read_reason_category(id).has_value()
-        : (all.empty() && id.empty()) || std::ranges::count(all, id, &category::id) > 0;
+    const bool fits = asks_for_reasons(vote) ? read_reason_category(id).has_value()
+                                             : (all.empty() && id.empty()) ||
+            std::any_of(all.begin(), all.end(), [&](const category& one) { return one.id == id; });
     if (fits) return std::nullopt;
     return refuse_command("no-such-category", "category must be one of the vote's categories");
 }
@@ -115,7 +115,7 @@ void apply_sort(const act& command, const board_request& asked, const item& vote
     std::vector<std::string> terms;
     if (const auto from = stacks.find_topic(asked.from); from && command.texts.empty()) terms = stacks.all()[*from];
     for (const std::string& text : command.texts)
-        if (std::string term = term_in(vote, text); std::ranges::count(terms, term) == 0)
+        if (std::string term = term_in(vote, text); std::count(terms.begin(), terms.end(), term) == 0)
             terms.push_back(std::move(term));
     stacks.move(std::move(terms), {asked.topic, spelling_of(asked.title), asked.category});
 }

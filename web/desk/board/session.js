@@ -111,7 +111,7 @@ export function createSession(desk, item, round, storage) {
     const kept = view.unsorted.find(({ term }) => term === wanted);
     if (!kept && view.current && view.current.term === wanted)
       interrupt(ideas.has(wanted) ? 'board_taken' : 'board_withdrawn', view.current);
-    const next = kept ?? queue().at(0);
+    const next = kept ?? /** @type {Idea | undefined} */ (queue()[0]);
     if (next?.term !== view.current?.term) held_since = desk.clock();
     view.current = next;
     if (view.current && !isInCategory(view.current)) view.category = view.current.categories?.[0];
