@@ -16,7 +16,6 @@ add_executable(unit_tests
   group_results_test.cpp
   irv_test.cpp
   majority_judgment_test.cpp
-  majority_rule_test.cpp
   merkle_test.cpp
   numbers_test.cpp
   pairwise_comparison_test.cpp
@@ -50,6 +49,7 @@ add_executable(unit_tests
   languages_test.cpp
   locales_test.cpp
   known_readings_test.cpp
+  majority_rule_test.cpp
   secrecy_test.cpp
   text_input_test.cpp
   text_test.cpp

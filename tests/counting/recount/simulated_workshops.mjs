@@ -150,6 +150,8 @@ class Simulation {
       );
     this.command(...this.oneOf(commands));
     if (this.vote.method === 'words' && texts.length > 0 && this.oneOf([true, false])) this.useBoard(texts);
+    else if (this.vote.method === 'words' && texts.length > 1)
+      this.command('merge', { options: [this.oneOf(texts), this.oneOf(texts)] });
   }
 
   /** Valid and invalid steps on the board. @param {string[]} texts */
