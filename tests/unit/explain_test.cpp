@@ -240,10 +240,10 @@ TEST_CASE("the places that were won outlive the absence of any one group, or do 
     CHECK(
         in(ten_votes().swayed({}).explained().robust, "en") == "Excluding any one group would not change first place.");
     CHECK(in(ten_votes(three).swayed({}).explained().robust, "en") ==
-        "Excluding any one group would not change the top 3 places.");
+        "Excluding any one group would not change the top 3 places (ignoring their order).");
     CHECK(in(ten_votes().swayed({}).explained().robust, "ar") == "لا تتغير المرتبة الأولى باستبعاد أي فئة بمفردها.");
     CHECK(in(ten_votes(three).swayed({}).explained().robust, "fr") ==
-        "Quelle que soit la catégorie retirée, le résultat reste le même pour les 3 premières places.");
+        "Quelle que soit la catégorie retirée, le résultat reste le même pour les 3 premières places (sans tenir compte de leur ordre).");
     const auto why = ten_votes().swayed({{"tanneries"}, {"importers", "designers"}, {""}}).explained();
     CHECK(in(why.robust, "en") ==
         "Without “Tanneries”, “Importers” and “Designers” combined or participants with no group, first place would change.");
