@@ -98,8 +98,9 @@ inEachEngine('the board', (place) => {
     await page.raw.keyboard.type('Sunlight\n');
     await seesText(stage, '.card-text', 'Sunlight');
     await page.press('Control+z');
-    await page.press('0');
-    await page.raw.keyboard.type('Clean energy\n');
+    await desk.click('[data-act="sort-new"]');
+    await page.raw.keyboard.insertText('Clean energy');
+    await page.press('Enter');
     await seesText(stage, '.card-text', 'Clean energy');
     await page.press('Space');
     await desk.sees('Space only leaves the board', () => !document.querySelector('dialog[open]'));

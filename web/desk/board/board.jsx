@@ -83,6 +83,11 @@ function LoadedBoard({ item, session }) {
     undo: session.undo,
   };
 
+  function createAndName() {
+    steps.create();
+    if (view.unnamed && takesWording(item)) search.current?.focus();
+  }
+
   /** @param {KeyboardEvent} event */
   function onSearchKey(event) {
     if (event.key !== 'Enter' && event.key !== 'Escape') return;
@@ -96,8 +101,9 @@ function LoadedBoard({ item, session }) {
   /** @param {KeyboardEvent} event */
   function onKeyDown(event) {
     if (event.isComposing || (event.target instanceof HTMLSelectElement && event.key === 'ArrowDown')) return;
-    if (event.target === search.current) return onSearchKey(event);
-    const command = boardCommand(event);
+    const command = boardCommand(event),
+      skips_naming = unnamed && !query && command !== undefined;
+    if (event.target === search.current && !skips_naming) return onSearchKey(event);
     if (command === 'search') search.current?.focus();
     if (command === undefined || command === 'search') return;
     event.preventDefault();
@@ -134,7 +140,7 @@ function LoadedBoard({ item, session }) {
         </div>
         <div class="sorting-actions">
           <div {...drag.target('')}>
-            <Button act="sort-new" label={t('board_new')} cap="0" tone="act" off={!current} run={steps.create} />
+            <Button act="sort-new" label={t('board_new')} cap="0" tone="act" off={!current} run={createAndName} />
           </div>
           <Buttons
             list={[
