@@ -117,7 +117,7 @@ export function createRoundCard(i18n, files, chart) {
                     i18n.percent(turnoutShare(item, cast, tally.voters, tally.round)),
                     i18n.t('n_of_m', { a: cast, b: tally.voters }),
                     facts_of?.basis && i18n.t(`basis_${facts_of.basis.replace('working-', '')}`),
-                    channelWords(i18n, tally.channels),
+                    channelWords(i18n, tally.channels, plan.rounds?.[round - 1]),
                   ]
                     .filter(Boolean)
                     .join(' · ')

@@ -3,8 +3,15 @@
 /** @type {readonly (keyof import('./wire.js').Channels)[]} */
 const CHANNELS = ['phone', 'hands', 'tablet', 'paper'];
 
-/** @param {import('./i18n.js').I18n} i18n @param {import('./wire.js').Channels | undefined} channels @returns {string} nothing where the server tells of none */
-export const channelWords = (i18n, channels = {}) =>
-  CHANNELS.filter((channel) => channels[channel])
-    .map((channel) => i18n.t(`channel_${channel}`, { n: channels[channel] ?? 0 }))
+/**
+ * In a paper-only round, the tablet's form is only how papers are typed.
+ * @param {import('./i18n.js').I18n} i18n @param {import('./wire.js').Channels | undefined} channels @param {{paper?: string}} [round]
+ * @returns {string} nothing where the server tells of none
+ */
+export function channelWords(i18n, channels = {}, round = {}) {
+  const { tablet = 0, paper = 0 } = channels,
+    counts = round.paper === 'only' ? { ...channels, tablet: 0, paper: paper + tablet } : channels;
+  return CHANNELS.filter((channel) => counts[channel])
+    .map((channel) => i18n.t(`channel_${channel}`, { n: counts[channel] ?? 0 }))
     .join(' · ');
+}

@@ -75,10 +75,10 @@ export function methodName(i18n, method) {
 }
 
 /**
- * @param {I18n} i18n @param {{method?: string, form?: Partial<Form>, params?: Params}} vote
+ * @param {I18n} i18n @param {{method?: string, form?: Partial<Form>, params?: Params, options?: unknown[]}} vote
  * @returns {string[]} parts for chips or for one line; empty where there is no rule
  */
-export function ruleParts(i18n, { method, form = {}, params = {} }) {
+export function ruleParts(i18n, { method, form = {}, params = {}, options }) {
   if (!method) return [];
   /** @type {Parts} */
   const parts = BALLOTS[form.ballot ?? '']?.(i18n, params) ?? [];
@@ -88,7 +88,8 @@ export function ruleParts(i18n, { method, form = {}, params = {} }) {
   if (form.result === 'estimates') parts.push(i18n.t('rule_rounds'));
   if (form.ballot === 'ranking' || NAMED.includes(form.result) || !parts.some(Boolean))
     parts.push(methodName(i18n, method));
-  if ((params.seats ?? 1) > 1) parts.push(i18n.t('rule_seats', { n: params.seats ?? 1 }));
+  if ((params.seats ?? 1) > 1)
+    parts.push(i18n.t('rule_seats', { n: Math.min(params.seats ?? 1, options?.length || Infinity) }));
   if (Object.keys(params.group_weights ?? {}).length > 0)
     parts.push(i18n.t(params.group_mode === 'share' ? 'rule_shares' : 'rule_weighted'));
   return parts.filter((part) => typeof part === 'string' && part !== '').map(String);

@@ -32,7 +32,13 @@ export function Turnout({ vote }) {
           {turnout && t(turnout.here ? 'of_here' : 'of_voters', { n: turnout.of })}
         </p>
         {turnout && <Meter value={turnout.voted} max={turnout.of} />}
-        {turnout?.channels && <Note class="small" data-part="channels" text={channelWords(i18n, turnout.channels)} />}
+        {turnout?.channels && (
+          <Note
+            class="small"
+            data-part="channels"
+            text={channelWords(i18n, turnout.channels, vote.rounds?.[viewedRound(vote, ui) - 1])}
+          />
+        )}
         {turnout && vote.status === 'open' && <p class="soft small">{missingWords(i18n, vote, turnout)}</p>}
         {turnout && viewedRound(vote, ui) === vote.round && <QuorumStatus vote={vote} voted={turnout.voted} />}
         {is_frozen && (

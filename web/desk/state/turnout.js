@@ -85,5 +85,6 @@ export function missingWords(i18n, item, { voted, of: all, present, incomplete, 
   ].filter(Boolean);
   if (waiting.length > 0) return waiting.join(' · ');
   if (incomplete) return i18n.t('projects_incomplete', { n: incomplete });
+  if (of > 0 && voted < all && !isByTables(item)) return i18n.t('all_connected_voted');
   return of > 0 ? i18n.t(verbOf(item, 'all_voted')) : i18n.t('nobody_here');
 }

@@ -31,7 +31,11 @@ export function Turnout({ scene, state, since, size }) {
           <span class="meter-fill" style={{ '--share': voters > 0 ? (voted / voters).toFixed(4) : 0 }} />
         </div>
       )}
-      {scene.tally?.channels && <p class="turnout-channels">{channelWords(i18n, scene.tally.channels)}</p>}
+      {scene.tally?.channels && (
+        <p class="turnout-channels">
+          {channelWords(i18n, scene.tally.channels, scene.item?.rounds?.[scene.tally.round - 1])}
+        </p>
+      )}
       {scene.frozen && (
         <p class="turnout-since" data-since={since}>
           {since > 0 && <b class="code">{`+${i18n.number(since)}`}</b>}{' '}

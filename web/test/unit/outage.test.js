@@ -1,8 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { turnoutOf } from '../../desk/state/turnout.js';
+import { missingWords, turnoutOf } from '../../desk/state/turnout.js';
 import { earlierEntry, rememberName } from '../../phone/tablet/corrections.js';
+import { channelWords } from '../../shared/channels.js';
+import { ruleParts } from '../../shared/rules.js';
 import { presentInGroup } from '../../shared/outage.js';
 import { openStorage } from '../../shared/storage.js';
 import { empty } from '../../shared/store.js';
@@ -68,4 +70,12 @@ test('the tablet finds a name again in its round, unless its token has another b
   assert.deepEqual([found('امين الصندوق'), found('الرئيس'), found('أمين الصندوق', 2)], ['old', undefined, undefined]);
   rememberName(turn('old', 'أمين الصندوق', { 'v/1': {}, 'anonymous/1': {} }));
   assert.equal(found('أمين الصندوق'), undefined);
+});
+
+test('typed papers are papers, absent members are not everyone, and no more options can win than exist', () => {
+  const i18n = { t: (key, { n = '' } = {}) => `${key}${n}` },
+    vote = { method: 'approval', form: { ballot: 'approval' }, params: { max: 2, seats: 5 }, options: ['a', 'b', 'c'] };
+  assert.equal(channelWords(i18n, { tablet: 2, paper: 1 }, { paper: 'only' }), 'channel_paper3');
+  assert.equal(missingWords(i18n, vote, { voted: 5, of: 10, present: 5 }), 'all_connected_voted');
+  assert.equal(ruleParts(i18n, vote).at(-1), 'rule_seats3');
 });
