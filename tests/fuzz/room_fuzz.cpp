@@ -141,6 +141,9 @@ public:
         while (!chance_.is_over()) step();
         if (hall_.state().last() % 16 == 0) exclude_typing_error();
         if (hall_.state().last() % 4 == 0) revise_plan();
+        if (hall_.state().last() % 16 == 1) sort_ideas();
+        if (hall_.state().has_cards()) command({{"do", "card_mode"}, {"card", 1}, {"mode", "paper"}});
+        if (hall_.state().last() % 16 == 2) enter_papers();
         for (int i = 0; i < 4; ++i) settle();
         for (const auto& [id, who] : asked_) must(!here_.contains(who), "a message got no answer");
         take_home();
@@ -213,7 +216,7 @@ private:
         static constexpr std::array deeds{"open", "open", "open", "close", "close", "reveal", "hide", "show", "freeze",
             "thaw", "countdown", "round", "add", "add", "replace", "amend", "remove", "void", "restore", "stands",
             "agenda", "move", "lock", "unlock", "exclude", "cover", "uncover", "merge", "part", "hands", "format",
-            "archive", "unarchive", "unarchive", "project", "sort", "sort", "retitle", "flipchart"};
+            "archive", "unarchive", "unarchive", "project"};
         const std::string item = some_item();
         const json option = chance_.one_of(std::array{"a", "b", "1", "lab", "x"});
         json asked{{"type", "act"}, {"id", new_id()}, {"do", chance_.one_of(deeds)}};
@@ -236,23 +239,51 @@ private:
         if ((deed == "exclude" || deed == "lock") && chance_.below(2) == 0) asked["since"] = chance_.below(60);
         if (deed == "cover" || deed == "uncover") asked["word"] = chance_.one_of(std::array{"leather", "wool"});
         if (deed == "merge" || deed == "part") asked["options"] = some_terms(item, option);
-        if (deed == "sort" || deed == "retitle" || deed == "flipchart") {
-            if (!chance_.one_in(5)) asked["options"] = some_terms(item, option);
-            for (const char* name : {"from", "topic", "title"})
-                asked["what"][name] = chance_.one_of(std::array{"", "", "1", "wool"});
-            asked["what"][chance_.one_in(4) ? "remove" : "new"] = true;
-        }
         if (deed == "show") asked["view"] = chance_.one_of(std::array{"item", "groups", "join", "plan", "black"});
         say(socket_of(chance_.one_in(10) ? 1 + chance_.below(5) : 0), std::move(asked));
     }
 
+    void command(json asked) {
+        asked.update({{"type", "act"}, {"id", new_id()}});
+        say(socket_of(0), std::move(asked));
+        settle();
+    }
+
+    // These two follow the random steps, so that stored inputs keep their meaning.
+    void sort_ideas() {
+        command(R"({"do":"add","what":{"id":"board","kind":"vote","title":"I","method":"words"}})"_json);
+        command({{"do", "open"}, {"item", "board"}});
+        command(R"({"do":"flipchart","item":"board","options":["leather","wool"]})"_json);
+        command(R"({"do":"sort","item":"board","options":["wool"],"what":{"topic":"1","new":true}})"_json);
+        command(R"({"do":"retitle","item":"board","what":{"topic":"1","title":"Yarn"}})"_json);
+        for (int left = 4; left > 0; --left) {
+            json asked{{"do", extras_.one_of(std::array{"sort", "retitle", "flipchart"})}, {"item", "board"}};
+            if (!extras_.one_in(5)) asked["options"].push_back(extras_.one_of(std::array{"leather", "wool", "x"}));
+            for (const char* name : {"from", "topic", "title"})
+                asked["what"][name] = extras_.one_of(std::array{"", "", "1", "wool"});
+            asked["what"][extras_.one_in(4) ? "remove" : "new"] = true;
+            command(std::move(asked));
+        }
+    }
+
+    void enter_papers() {
+        json vote = R"({"id":"box","kind":"vote","title":"P","method":"plurality",
+            "options":[{"id":"a","text":"A"},{"id":"b","text":"B"}]})"_json;
+        if (extras_.one_in(2)) vote["secrecy"] = "secret";
+        command({{"do", "add"}, {"what", vote}});
+        command({{"do", "paper"}, {"item", "box"}, {"mode", extras_.one_of(std::array{"only", "mixed"})}});
+        command({{"do", "open"}, {"item", "box"}});
+        for (int left = 4; left > 0; --left) {
+            json asked{{"do", "pile"}, {"item", "box"}, {"pile", extras_.one_of(std::array{"p", "q"})}, {"count", 2},
+                {"state", extras_.one_of(std::array{"added", "typing", "ready", "withdrawn"})}};
+            if (!extras_.one_in(2)) asked["papers"] = R"([{"ballot":{"spoiled":true}},{"ballot":{"choice":"a"}}])"_json;
+            command(std::move(asked));
+        }
+        command({{"do", "close"}, {"item", "box"}});
+    }
+
     // Random steps would hardly ever collect enough answers. It comes last, so that stored inputs keep their meaning.
     void exclude_typing_error() {
-        const auto command = [&](json asked) {
-            asked.update({{"type", "act"}, {"id", new_id()}});
-            say(socket_of(0), std::move(asked));
-            settle();
-        };
         command(R"({"do":"add","what":{"id":"size","kind":"vote","title":"N","method":"number",
             "options":[{"id":"unit","text":"people"}]}})"_json);
         command({{"do", "open"}, {"item", "size"}});
@@ -315,14 +346,6 @@ private:
             asked.update({{"do", "plan"}, {"base", questions.size()}, {"set", {{"strategy:vision", item + new_id()}}}});
         if (name == "chart")
             asked.update({{"item", item}, {"chart", extras_.one_of(std::array{"bars", "donut", "x"})}});
-        if (name == "reissue" && item == "three") asked.update({{"do", "card_mode"}, {"mode", "paper"}});
-        if (name == "refused" && item == "two") asked.update({{"do", "paper"}, {"item", item}, {"mode", "only"}});
-        if (name == "refused" && item == "one") {
-            static constexpr std::array states{"typing", "ready", "added", "withdrawn"};
-            const entry_number step = hall_.state().last();
-            asked.update({{"do", "pile"}, {"item", item}, {"pile", "p"}, {"count", 1}, {"state", states.at(step % 4)}});
-            if (step % 3 != 0) asked["papers"] = json::parse(R"([{"ballot":{"spoiled":true}}])");
-        }
         if (name == "reset" && !extras_.one_in(3)) return;  // it renames the votes that later steps are about
         if (name == "amend")
             asked.update({{"item", item}, {"text", {{"ar", "س"}}},
