@@ -83,12 +83,16 @@ inEachEngine(
       await phone.seesPaper();
       await phone.marks({ choice: 'lab' });
       await phone.presses('send');
-      for (const ballots of [6, 11]) {
-        for (const voter of await voters(t, running, Array(5).fill('tanneries')))
+      // Each wave ends where a batch fills, so the batches do not depend on when the server counts.
+      for (const [wave, ballots] of [
+        [4, 5],
+        [5, 10],
+      ]) {
+        for (const voter of await voters(t, running, Array(wave).fill('tanneries')))
           voter.cast('plurality', { choice: 'lab' });
         await byWire.connection.waitFor('a step', (message) => message.type === 'tally' && message.ballots === ballots);
       }
-      const coverage = said.result.chart_covers.replace('{shown}', '6').replace('{cast}', '11');
+      const coverage = said.result.chart_covers.replace('{shown}', '5').replace('{cast}', '10');
       for (const person of [stage, phone]) await reads(person, `${coverage} ${said.result.rest_at_close}`);
       await phone.sees('my vote is not marked', () => !document.querySelector('.figure [data-mine]'));
       await byWire.act('close', { item: 'plurality' });
