@@ -76,7 +76,8 @@ void check_majorities_of(const char* base) {
                         share.text + " of " + base + ": " + std::to_string(in_favour) + " of " + std::to_string(total);
             }
         }
-    CHECK(wrong == std::string());
+    INFO(wrong);
+    CHECK(wrong.empty());
 }
 
 }  // namespace
@@ -101,7 +102,8 @@ TEST_CASE("every offered quorum gives the verdict of integer arithmetic") {
             }
         }
     }
-    CHECK(wrong == std::string());
+    INFO(wrong);
+    CHECK(wrong.empty());
 }
 
 }  // namespace sawt::tests

@@ -343,10 +343,12 @@ strategy strategy_of(const voice& in, const minutes& told, content::document_kin
     const bool is_minutes = kind == content::document_kind::minutes;
     strategy all = strategy_of(in, told.strategy, true);
     strategy_plan plan = plan_in_language(in, told.strategy);
-    if (is_minutes) plan = plan_for_minutes(std::move(plan));
+    if (is_minutes) {
+        plan = plan_for_minutes(std::move(plan));
+        all.people = content::attendance_line(in, told.strategy, told.strategy.attendance);
+    }
     if (is_minutes && !told.strategy.plan.is_version) all.edition = {};
     if (is_review) all.edition = review_edition(in, told.plan.review_of);
-    if (is_minutes) all.people = content::attendance_line(in, told.strategy, told.strategy.attendance);
     all.kind = in(is_minutes ? words::document_minutes : words::document_strategy);
     all.logos = logos_of(in, told.plan.look, told.images);
     if (told.ends_early) all.warning = in(words::ends_early, in.number(told.entries));

@@ -72,6 +72,24 @@ turnout_basis basis_of_turnout(const workshop& state, const item_state& vote, co
     return counts_all_who_joined ? turnout_basis::joined : turnout_basis::present;
 }
 
+// Secret ballots and raised hands have no group.
+void add_ungrouped_voters(const workshop& state, std::uint64_t on_phones, workshop_attendance& all) {
+    std::uint64_t least = all.recorded, with_hands = 0;
+    for (const auto& it : state.items())
+        for (const vote_round& round : it->rounds) {
+            if (state.has_cards() || is_by_tables(it->plan)) continue;
+            if (round.hands.empty() && (round.papers > 0 || round.paper == paper_mode::only)) continue;
+            const bool adds_tablet = !state.plan().rules.self_paced && !replaces_phones(round, on_phones);
+            least = std::max<std::uint64_t>(least, on_phones + (adds_tablet ? round.on_tablet.size() : 0));
+            std::uint64_t& most = round.hands.empty() ? least : with_hands;
+            most = std::max(most, round.ballots_told());
+        }
+    if (with_hands > least) all.basis = attendance_basis::devices_and_hands;
+    least = std::max(least, with_hands);
+    all.by_group[""] += least - all.recorded;
+    all.people = all.recorded = least;
+}
+
 }  // namespace
 
 workshop_attendance attendance_of(const workshop& state) {
@@ -93,22 +111,7 @@ workshop_attendance attendance_of(const workshop& state) {
             ++all.by_group[card.group];
     for (const auto& [group, people] : all.by_group) all.recorded += people;
     add_paper_voters(state, on_phones, all);
-
-    // Secret ballots and raised hands have no group.
-    std::uint64_t least = all.recorded, with_hands = 0;
-    for (const auto& it : state.items())
-        for (const vote_round& round : it->rounds) {
-            if (state.has_cards() || is_by_tables(it->plan)) continue;
-            if (round.hands.empty() && (round.papers > 0 || round.paper == paper_mode::only)) continue;
-            const bool adds_tablet = !state.plan().rules.self_paced && !replaces_phones(round, on_phones);
-            least = std::max<std::uint64_t>(least, on_phones + (adds_tablet ? round.on_tablet.size() : 0));
-            std::uint64_t& most = round.hands.empty() ? least : with_hands;
-            most = std::max(most, round.ballots_told());
-        }
-    if (with_hands > least) all.basis = attendance_basis::devices_and_hands;
-    least = std::max(least, with_hands);
-    all.by_group[""] += least - all.recorded;
-    all.people = all.recorded = least;
+    add_ungrouped_voters(state, on_phones, all);
 
     if (state.plan().head_count == 0) return all;
     all.people = state.plan().head_count;

@@ -113,20 +113,19 @@ bool agenda_item_needs_version_5(const nlohmann::json& item) {
 }
 
 std::uint32_t format_for_agenda(const nlohmann::json& file) {
-    if (file.contains("review_of")) return 8;
-    if (file.contains("meeting")) return 8;
-    if (const auto items = file.find("items"); items != file.end())
-        if (std::any_of(items->begin(), items->end(), qualifies_majority)) return 8;
+    const auto has_item = [&](auto matches) {
+        const auto items = file.find("items");
+        return items != file.end() && std::any_of(items->begin(), items->end(), matches);
+    };
+    if (file.contains("review_of") || file.contains("meeting")) return 8;
+    if (has_item(qualifies_majority)) return 8;
     if (file.contains("head_count")) return 7;
-    if (const auto items = file.find("items"); items != file.end())
-        if (std::any_of(items->begin(), items->end(), needs_version_7)) return 7;
+    if (has_item(needs_version_7)) return 7;
     if (file.contains("originals") || file.contains("translations") || file.contains("previous")) return 6;
     if (has_other_language(file) || has_long_tag(file)) return 6;
-    if (const auto items = file.find("items"); items != file.end())
-        if (std::any_of(items->begin(), items->end(), needs_version_6)) return 6;
+    if (has_item(needs_version_6)) return 6;
     if (has_logo_with_backdrop(file) || file.contains("outdated")) return 5;
-    if (const auto items = file.find("items"); items != file.end())
-        if (std::any_of(items->begin(), items->end(), agenda_item_needs_version_5)) return 5;
+    if (has_item(agenda_item_needs_version_5)) return 5;
     if (file.contains("branding")) return 4;
     if (const auto rules = file.find("settings"); rules != file.end())
         if (rules->contains("admission") || rules->contains("self_paced")) return 4;

@@ -32,7 +32,7 @@ export function Turnout({ vote }) {
           {turnout && t(turnout.here ? 'of_here' : 'of_voters', { n: turnout.of })}
         </p>
         {turnout && <Meter value={turnout.voted} max={turnout.of} />}
-        {turnout?.channels && (
+        {vote && turnout?.channels && (
           <Note
             class="small"
             data-part="channels"
