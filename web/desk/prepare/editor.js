@@ -260,7 +260,9 @@ export function createEditor(desk, storage = openStorage('sawt.desk.drafts.')) {
       after = ids[ids.indexOf(id) - 1] ?? null,
       { answer } = removes ? await send(desk, commands) : { answer: /** @type {Answer} */ ({ done: true }) };
     if (!answer.done) return desk.notices.refuse(answer.text ?? desk.i18n.t('no_answer'));
-    history.push(to, { id, draft: now, saved: saved && savedDefinition(desk.state, id) });
+    // A fresh draft states defaults that an edited one may leave out. With the same base, both follow the save below.
+    const back = now && draft && isEqual(now.opened, draft.opened) ? { ...now, untouched: draft.untouched } : now;
+    history.push(to, { id, draft: back, saved: saved && savedDefinition(desk.state, id) });
     if (removes) history.unsave(id, after);
     put(id, draft);
     if (!draft) return;
