@@ -50,6 +50,7 @@ function leadingTerms(result, shown) {
       .map((/** @type {{terms: string[]}} */ topic, /** @type {number} */ at) => ({
         ...topic,
         terms: filter(topic.terms),
+        first: kept.has(topic.terms[0]) ? undefined : topic.terms[0],
         omitted:
           shown.topics?.[at].omitted &&
           topic.terms
