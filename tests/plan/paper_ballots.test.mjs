@@ -180,7 +180,8 @@ test('papers need cards that are on paper, whose phones are refused; a paper-onl
   await hold('mixed', async (item) => {
     await assert.rejects(desk.act('card_mode', { card: 2, mode: 'paper' }), /between rounds/);
     assert.equal((await phones[0].cast(item, A)).reason, 'on-paper');
-    assert.equal((await Facilitator.open(server)).welcome.room.here, 1, 'only the other phone is awaited');
+    const room = await desk.connection.next((message) => message.type === 'room' && message.item === item);
+    assert.equal(room.here, 1, 'only the other phone is awaited');
     await isRefused(pileOf(item, [A, A, A]));
     await isRefused(pileOf(item, [A, A], () => 'north'));
     await desk.act('pile', pileOf(item, [A, A], groupOf));

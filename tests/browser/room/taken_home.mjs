@@ -10,7 +10,11 @@ export const { default: readSheets } = need('read-excel-file/node');
 
 /** One of the downloads. */
 export async function bytes(running, path) {
-  const answer = await request(running, `/api/workshops/${running.code}/${path}`, { key: running.keys.organiser });
+  // The server may close an idle connection while a test reads the previous download.
+  const answer = await request(running, `/api/workshops/${running.code}/${path}`, {
+    key: running.keys.organiser,
+    headers: { connection: 'close' },
+  });
   assert.equal(answer.status, 200, path);
   const body = Buffer.from(await answer.arrayBuffer());
   assert.equal(Number(answer.headers.get('content-length')), body.length);
