@@ -162,6 +162,7 @@ export class Voter {
   #receive(message) {
     if (message.type === 'welcome') {
       this.token = message.you.token;
+      this.connection.welcome = message;
       for (const cast of this.#pending.values()) this.connection.send(cast);
     } else if (message.type === 'receipt' && message.id) {
       const first = this.receipts.get(message.id);
@@ -178,7 +179,8 @@ export class Voter {
   cast(item, ballot, { round = 1, id = newId() } = {}) {
     const message = { type: 'cast', id, item, round, ballot };
     this.#pending.set(id, message);
-    this.connection?.send(message);
+    // Before the welcome, this ballot would overtake older ones that are waiting to be sent again.
+    if (this.connection?.welcome) this.connection.send(message);
     return id;
   }
 
