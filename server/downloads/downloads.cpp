@@ -142,7 +142,8 @@ boost::system::error_code name_card_holders(const log::event_log& from, exportin
         return listed.error() == boost::system::errc::illegal_byte_sequence ? boost::system::error_code()
                                                                             : listed.error();
     exporting::card_holders holders;
-    for (const exporting::roster_row& row : listed->rows) holders[row.card] = {row.name, row.is_present};
+    for (const exporting::roster_row& row : listed->rows)
+        holders[row.card] = {row.name, row.is_present, !row.proxy.empty()};
     folded.set_card_holders(std::move(holders));
     return {};
 }

@@ -3,7 +3,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { connect } from '../support/client.mjs';
+import { call } from '../support/http.mjs';
+import { firstWorkshop } from '../support/server.mjs';
 import { agenda } from './room/agenda.mjs';
+import { cardCodes } from './room/audience.mjs';
 import { Desk, Phone, Records, Stage } from './room/people.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
@@ -56,6 +60,52 @@ inEachEngine('the desk', (place) => {
     await desk.click('[data-dialog="reopen"] [data-act="round-sure"]');
     await desk.presses('open');
     await stage.shows({ status: 'open', round: '2' });
+  });
+
+  test('counts those ticked as present, reopens a live vote live, and corrects a copied title', async (t) => {
+    const title = 'What shoud we fix?',
+      options = [
+        { id: 'a', text: 'Roads, lights' },
+        { id: 'b', text: 'Clinic' },
+      ],
+      params = { majority: '1/2', majority_rule: 'at_least', majority_of: 'present' },
+      items = [
+        { id: 'one', kind: 'vote', title, options, method: 'plurality', decides: true, results: 'live', params },
+      ];
+    const running = await server(t, {
+      ...agenda(),
+      title,
+      groups: [],
+      items,
+      settings: { admission: 'cards', group_limit: 1 },
+    });
+    await (await facilitator(t, running)).act('cards', { count: 3 });
+    await call(firstWorkshop(running.ready), 'roster', {
+      edition: 0,
+      rows: [{ card: 2, name: 'Sample', present: true }],
+    });
+    const desk = await Desk.open(await place.context(t), running),
+      voter = await connect(running, { card: (await cardCodes(running))[0] }),
+      stage = await Stage.open(await place.context(t), running);
+    t.after(() => voter.close());
+    await desk.opens('one');
+    await voter.cast('one', { choice: 'a' });
+    await stage.showsCounts({ a: 1, b: 0 });
+    assert.doesNotMatch(await stage.page.eval(() => document.querySelector('#scene').textContent), /[%٪]/);
+    await desk.sees('the ballot', () => /[1١]/.test(document.querySelector('.big-number').textContent));
+    await desk.presses('close');
+    await desk.click('[data-act="close-listed"]');
+    await desk.seesStatus('closed');
+    assert.equal(Number((await running.results()).items[0].rounds[0].result.decision.of), 2);
+    await desk.sees('the quoted winner', () => /[«“].?Roads, lights/.test(document.body.textContent));
+    await desk.presses('open-again');
+    await desk.click('[data-act="reopen-sure"]');
+    await stage.shows({ status: 'open' });
+    await stage.showsCounts({ a: 1, b: 0 });
+    await desk.presses('amend');
+    await desk.fills('[data-dialog="amend"] input', 'What should we fix?');
+    await desk.click('[data-dialog="amend"] [data-act="save"]');
+    await desk.sees('the corrected title', () => document.title.includes('should'));
   });
 
   test('closes a vote by countdown, and a second round keeps the first', async (t) => {

@@ -72,6 +72,7 @@ test('prepared and added decisions and runoffs follow the rules; polls and overr
     'secret, no-quorum 8/16',
   ]);
   assert.match(await minutesOf(day), /For “runoff”, “added”, the quorum was not reached/);
+  assert.match(await minutesOf(day), /“runoff” · Time of voting/);
 
   const added = (await welcomeOf(day)).workshop.items.at(-1),
     saved = definitionOf(added);
@@ -90,8 +91,11 @@ test('a change reaches new rounds and waiting votes, and never a round that has 
   const minutes = await minutesOf(day);
   assert.match(
     minutes,
-    /Chair: Sample .*chair.*\nSecretary: _+\nTime of voting: \d.*\nParticipants: 12.*\nMembers: 18\nThe quorum was reached/,
+    /Chair: Sample .*chair.*\nSecretary: _+\nTime of voting: \d.*\nParticipants: 12.*\nMembers: 18\n“first” · Round 1 of 2 · Quorum not reached: 6 of 16 voted, 8 required/,
   );
+  assert.doesNotMatch(minutes, /reached in every/);
+  assert.match(minutes, /in round 1\. The quorum had not been reached/);
+  assert.match(minutes, /: 5 · Abstentions \(blank\): 1 · Total: 6/);
   assert.match(minutes, /Quorum reached: 6 voted, 6 required[^]*Signatures\nChair: .*\nSecretary/);
   assert.match(minutes.trimEnd(), /\nSecretary.*$/, 'nothing follows the signatures');
   assert.doesNotMatch(minutes, /Contents|Annex/);
@@ -131,6 +135,7 @@ test('spare cards are neither members nor present', async (t) => {
   await day.desk.act('revoke', { card: 10 });
   await day.holds('present', ballots('aaaaaabb'));
   assert.deepEqual(await outcomesOf(day), ['secret, adopted 6/9']);
+  assert.match(await minutesOf(day), /Approved\. 6 in favour, 2 against\. It needed 6 of the 9 present/);
 
   for (const [agenda, problem] of [
     [{ meeting: { quorum: '1/2' } }, /meeting\.quorum/],
@@ -142,4 +147,35 @@ test('spare cards are neither members nor present', async (t) => {
       (await (await admin(day.running.ready, 'workshops', agendaOf([], agenda))).json()).error.text,
       problem,
     );
+});
+
+test('names with commas are quoted, and a tie for two places is not called a tie for the last', async (t) => {
+  const options = ['Roads, lights', 'Clinic', 'Park'].map((text, at) => ({ id: 'abc'[at], text })),
+    day = await open(t, { items: [poll('v', { role: 'priorities', options, params: { seats: 2 } })] });
+  await day.holds('v', ballots('aaabbbccc'));
+  const minutes = await minutesOf(day);
+  assert.match(minutes, /“Roads, lights”, “Clinic”, “Park” are tied for 2 places/);
+  assert.doesNotMatch(minutes, /the last place/);
+});
+
+test('the turnout of a group leaves out spare cards', async (t) => {
+  const groups = ['g', 'h'].map((id) => ({ id, name: id })),
+    day = await open(
+      t,
+      { groups, settings: { admission: 'cards', group_limit: 1 }, items: [motion('v', { secrecy: 'pseudonymous' })] },
+      0,
+    );
+  for (const { id } of groups) await day.desk.act('cards', { count: 10, group: id });
+  await day.desk.act('open', { item: 'v' });
+  for (const card of (await cardCodes(day.running)).slice(8, 12)) {
+    const voter = await connect(day.running, { card });
+    await voter.cast('v', { choice: 'a' });
+    voter.close();
+  }
+  await day.desk.act('close', { item: 'v' });
+  assert.deepEqual(await outcomesOf(day), ['pseudonymous, no-quorum 8/16']);
+  assert.deepEqual(
+    (await day.running.results()).items[0].rounds[0].groups.map(({ voters }) => voters),
+    [2, 2],
+  );
 });

@@ -80,7 +80,7 @@ test('the option that the facilitator chose is an objective, and every output sa
   assert.deepEqual([plan.cost.upto, plan.open.filter(({ is }) => is === 'tied')], [2000, []]);
   assertAllProjects(outputs);
   for (const [name, text] of Object.entries(outputs)) {
-    assert.match(text, /Tied with Theme school for the last place, and adopted by the facilitator’s tie-break/, name);
+    assert.match(text, /Tied with Theme school, and adopted by the facilitator’s tie-break/, name);
     assert.doesNotMatch(text, /need to decide/, name);
   }
 

@@ -15,7 +15,7 @@ import { opensOnPaper, uncountedPapers, usesPaper } from './paper/rounds.js';
 import { paperStep } from './paper/steps.js';
 import { upcomingStep } from './present/next_step.js';
 import { sampleStep } from './sample/steps.js';
-import { asksBeforeClosing, pollLeftBehind } from './state/closing.js';
+import { asksBeforeClosing, lacksQuorum, pollLeftBehind } from './state/closing.js';
 import { COLLECT_SECONDS, isCollecting, promisesToCollect } from './state/collecting.js';
 import { isWaitingForOptions, neighbour, turned } from './state/steps.js';
 import {
@@ -93,9 +93,9 @@ export function createCommands(desk, dialogs) {
       desk.perform({ do: 'countdown', item: item.id, seconds: item.seconds, then: item.then ?? 'warn' });
   }
 
-  /** A result that the room knows is hidden first, so that nobody changes a vote by it. @param {Item} item */
+  /** Unless the vote is live, its result is hidden first, so that nobody changes a vote by it. @param {Item} item */
   async function reopen(item) {
-    if (item.revealed && !(await desk.perform({ do: 'hide', item: item.id })).done) return;
+    if (item.revealed && item.results !== 'live' && !(await desk.perform({ do: 'hide', item: item.id })).done) return;
     return open(item);
   }
 
@@ -114,7 +114,7 @@ export function createCommands(desk, dialogs) {
     if (isSurvey(desk.state)) return dialogs.endSurvey();
     if (uncountedPapers(item) > 0) return dialogs.unfinishedPiles(item);
     if (isCollecting(item, desk.clock()) || (promisesToCollect(item) && desk.pending('countdown', item.id))) return;
-    const armed_ms = hasTooFewToClose(desk.state, item) ? ARMED_WARNING_MS : ARMED_MS;
+    const armed_ms = hasTooFewToClose(desk.state, item) || lacksQuorum(desk.state, item) ? ARMED_WARNING_MS : ARMED_MS;
     if (!isArmed(desk.ui, item, desk.clock()) && asksBeforeClosing(desk.state, item))
       return desk.change({ armed: { item: item.id, until: desk.clock() + armed_ms } });
     if (!promisesToCollect(item)) return finish(item);
@@ -125,6 +125,12 @@ export function createCommands(desk, dialogs) {
   /** @param {Item} item */
   async function closeNow(item) {
     desk.change({ armed: null });
+    const needs_list = item.params?.majority_of === 'present' && desk.state.workshop?.admission === 'cards';
+    await (needs_list ? dialogs.thosePresent(item) : sendClose(item));
+  }
+
+  /** @param {Item} item */
+  async function sendClose(item) {
     const answer = await desk.perform({ do: 'close', item: item.id });
     const { id, round } = item,
       on_stage = desk.state.stage.item;
@@ -259,5 +265,5 @@ export function createCommands(desk, dialogs) {
   /** @param {Command} command */
   const run = (command) => void byKey[command]?.(currentItem(desk.state, desk.ui));
 
-  return { run, show, showLeavingOpen, open, reopen, close, closeNow, reveal, skipMerge, ...carrying };
+  return { run, show, showLeavingOpen, open, reopen, close, closeNow, sendClose, reveal, skipMerge, ...carrying };
 }

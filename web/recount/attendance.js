@@ -31,7 +31,9 @@ function votersByGroup(round) {
 
 /** Those who joined, and unclaimed cards. A group with more ballots than people takes the missing ones from the others. @param {Context} context @param {Round} round @returns {Attendance} */
 function joined(context, round) {
-  const unclaimed = context.cards.all.filter(({ revoked, holder }) => !revoked && holder === ''),
+  const valid = context.cards.all.filter(({ revoked }) => !revoked),
+    has_spares = valid.length > (context.meeting?.members ?? Infinity),
+    unclaimed = valid.filter(({ holder, is_on_paper }) => holder === '' && (is_on_paper || !has_spares)),
     people = [...membersOf(context), ...unclaimed],
     voted = votersByGroup(round);
   /** @type {Map<string, number>} */

@@ -53,10 +53,11 @@ function decisionMessages({ approving, role, params }, outcomes, decision) {
   if (approving && (is === 'adopted' || is === 'rejected')) {
     const against = outcomes.ids.filter((id) => id !== approving).map(outcomes.score)[0],
       votes = { n: outcomes.score(approving), against };
-    if (options?.includes(approving)) return [say('motion_approved'), say('motion_votes', votes)];
+    const is_approved = options?.includes(approving),
+      outcome = say(is_approved ? 'motion_approved' : 'motion_rejected');
     if ((params.majority_of ?? 'cast') !== 'cast')
-      return [say('motion_rejected'), say(`motion_short_${params.majority_of}`, { ...votes, needed, of })];
-    return [say('motion_rejected'), needed ? say('motion_short', { ...votes, needed }) : say('motion_votes', votes)];
+      return [outcome, say(`motion_short_${params.majority_of}`, { ...votes, needed, of })];
+    return [outcome, needed && !is_approved ? say('motion_short', { ...votes, needed }) : say('motion_votes', votes)];
   }
   switch (is) {
     case 'adopted':

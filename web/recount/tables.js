@@ -29,7 +29,8 @@ function sums(outcomes) {
     is_ability = params.model === 'bradley_terry';
   /** @type {Column[]} */
   const columns = [[is_ability ? 'ability' : outcomes.unit, outcomes.score]];
-  if (outcomes.has_shares) columns.push(['share', (id) => ({ share: String(outcomes.share(id)) })]);
+  if (outcomes.has_shares && (params.majority_of ?? 'cast') === 'cast')
+    columns.push(['share', (id) => ({ share: String(outcomes.share(id)) })]);
   if (params.confidence && has_weight)
     columns.push(['interval', (id) => ({ from: stats(id).low, to: stats(id).high, share: true })]);
   if (params.report_mean && has_weight) columns.push(statistic(outcomes, 'mean'));

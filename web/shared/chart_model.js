@@ -128,6 +128,8 @@ export function chartOf(item, tally, { final, ranked = isRanked(item, final) }) 
     /** What the values are shares of, if they are. */
     base: form?.shares ? result?.base.value : undefined,
     majority: item.params?.majority ?? undefined,
+    /** A percentage of the votes cast would be mistaken for that of the people whom the majority is measured against. */
+    hides_shares: (item.params?.majority_of ?? 'cast') !== 'cast',
     final,
   };
 }

@@ -37,8 +37,8 @@ export function percentOf(i18n, part, whole) {
  * Each row's share of the base. Live shares are whole, so that they keep their form; final ones are rounded as in the documents.
  * @param {I18n} i18n @param {ChartModel} chart @returns {string[]} empty if the values are no shares
  */
-export function shareTexts(i18n, { rows, base, majority, final }) {
-  if (base === undefined) return [];
+export function shareTexts(i18n, { rows, base, majority, final, hides_shares }) {
+  if (base === undefined || hides_shares) return [];
   const values = rows.map(({ value }) => (isNumber(value) ? value : 0));
   return final ? shares(values, base, majority).map(i18n.percent) : values.map((value) => percentOf(i18n, value, base));
 }

@@ -15,10 +15,19 @@ import { decimal, shares, toNumber, written } from './numbers.js';
 /** The messages whose numbers are amounts of money. */
 const AMOUNTS = ['costs', 'spent_of', 'money_left'];
 
+/** If a name has a comma of its own, all are quoted. @param {I18n} i18n @param {string[]} names */
+export function joinNames(i18n, names) {
+  const needs_quotes = names.some((name) => /[,،、，]/.test(name));
+  return names.map((name) => (needs_quotes ? i18n.t('listed_name', { name }) : name)).join(i18n.t('and'));
+}
+
 /** Options by their names, joined. @param {I18n} i18n @param {Item} item @param {readonly string[]} ids */
 export function namesOf(i18n, item, ids) {
   const options = item.options ?? [];
-  return ids.map((id) => i18n.pick(options.find((option) => option.id === id)?.text ?? id).text).join(i18n.t('and'));
+  return joinNames(
+    i18n,
+    ids.map((id) => i18n.pick(options.find((option) => option.id === id)?.text ?? id).text),
+  );
 }
 
 /** One text of the sheet with its places filled. @param {I18n} i18n @param {Item} item @param {Said} said */

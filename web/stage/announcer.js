@@ -8,6 +8,7 @@ export class Announcer {
   /** @type {string|null} */
   #waiting = null;
   #said = '';
+  #phase = '';
   /** Whether the sentence that was said, and the one that waits, are a participant's words. */
   #quoted = { said: false, waiting: false };
 
@@ -15,11 +16,14 @@ export class Announcer {
    * @param {string} sentence
    * @param {number} now milliseconds
    * @param {boolean} [is_quoted] a participant wrote it. It may be hidden later, so it is removed as soon as it leaves the screen
+   * @param {string} [phase] the vote's status. When it changes, the last sentence is no longer true, and is removed
    * @returns {string|null} what to say now, if anything; '' empties the region
    */
-  offer(sentence, now, is_quoted = false) {
+  offer(sentence, now, is_quoted = false, phase = '') {
+    const is_outdated = phase !== this.#phase;
+    this.#phase = phase;
     if (sentence === (this.#waiting ?? this.#said)) return this.due(now);
-    const must_clear = this.#quoted.said;
+    const must_clear = this.#quoted.said || is_outdated;
     this.#waiting = sentence;
     this.#quoted = { said: false, waiting: is_quoted };
     return this.due(now) ?? (must_clear ? '' : null);

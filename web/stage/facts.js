@@ -76,7 +76,7 @@ export function baseText(i18n, item, { base, turnout }) {
  * @param {import('./pictures/told.js').Told} told @param {number} ballots @returns {string} empty if that goes without saying
  */
 export function figuresText({ i18n, item, result, chart, counted, final }, ballots) {
-  if (counted === 0) return '';
+  if (counted === 0 || chart.hides_shares) return '';
   const has_points = chart.unit === 'points';
   // Bars name every other unit in their legend, and columns have none.
   if (chart.base === undefined) return has_points || item.chart === 'columns' ? unitText(i18n, chart) : '';

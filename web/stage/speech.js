@@ -38,5 +38,6 @@ export function sentenceOf(scene, state, i18n) {
       .filter(Boolean)
       .join('. ');
   // While votes come in, nobody has won; the table says how it stands.
-  return i18n.t('say_result', { title });
+  const result = i18n.t('say_result', { title });
+  return status === 'open' ? `${statusOf(i18n, scene).text}. ${result}` : result;
 }

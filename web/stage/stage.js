@@ -183,7 +183,7 @@ function show() {
     const key = `${keyOf(scene)}/${stage.face}`;
     if (key !== view_key) pager.set(1);
     view_key = key;
-    announce(announcer.offer(sentenceOf(scene, state, i18n), performance.now(), !!scene.question));
+    announce(announcer.offer(sentenceOf(scene, state, i18n), performance.now(), !!scene.question, scene.status ?? ''));
   }
   followPages();
   shown_pages = pagesNow();

@@ -105,6 +105,16 @@ std::uint64_t chronicle::checked_in_without_card() const {
     return people - std::min(people, on_paper);
 }
 
+std::uint64_t chronicle::present_by_proxy() const {
+    std::uint64_t people = 0;
+    for (const auto& [number, holder] : card_holders_) {
+        const voting_card* card = state_.cards().find(number);
+        if (!holder.has_proxy || card == nullptr || card->is_revoked) continue;
+        if (holder.is_checked_in || card->claimed_at != 0 || card->is_on_paper) ++people;
+    }
+    return people;
+}
+
 void chronicle::remember_act(const entry& what, const act& done, const applied& did) {
     // A change of cards touches every open vote, and a reset every item, but they are about none.
     const bool is_general =

@@ -37,6 +37,7 @@ struct step {
 struct listed_holder {
     std::string name;
     bool is_checked_in = false;
+    bool has_proxy{};
 };
 using card_holders = std::map<std::uint32_t, listed_holder>;
 
@@ -79,6 +80,7 @@ public:
     // Optional; may be called at any time.
     void set_card_holders(card_holders holders) { card_holders_ = std::move(holders); }
     std::uint64_t checked_in_without_card() const;         // ticked as present, and their card was never claimed
+    std::uint64_t present_by_proxy() const;                // valid cards with a proxy that were used or ticked
     std::string_view holder_of(std::uint32_t card) const;  // "" if it has no listed name
 
     // The hashes of all images that the agenda has referred to at some time.

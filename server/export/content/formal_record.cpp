@@ -37,6 +37,13 @@ std::vector<std::string> officers_or(const voice& in, const minutes& told, const
     return {officer(words::meeting_chair, meeting.chair), officer(words::meeting_secretary, meeting.secretary)};
 }
 
+std::string round_title_text(const voice& in, const decision& of) {
+    std::string title = quoted_name(in, in.text(of.plan.title));
+    if (of.rounds > 1)
+        title += " · " + in(words::round, in.number(std::uint64_t{of.round}), in.number(std::uint64_t{of.rounds}));
+    return title;
+}
+
 }  // namespace
 
 bool is_formal_meeting(const minutes& told) {
@@ -56,7 +63,7 @@ std::vector<std::string> officer_lines(const voice& in, const minutes& told) {
 }
 
 std::vector<std::string> quorum_lines(const voice& in, const minutes& told) {
-    std::vector<std::string> lines, missed;
+    std::vector<std::string> lines, missed, other_rounds;
     if (told.plan.meeting && told.plan.meeting->members)
         lines.push_back(in(words::pair, in(words::meeting_members), in.number(*told.plan.meeting->members)));
     bool has_quorum = false;
@@ -64,11 +71,14 @@ std::vector<std::string> quorum_lines(const voice& in, const minutes& told) {
         const auto needed = one.speaks ? ballots_for_quorum(one) : std::nullopt;
         has_quorum = has_quorum || needed.has_value();
         if (needed && one.ballots < *needed) missed.push_back(quoted_name(in, in.text(one.plan.title)));
+        if (one.speaks || one.status != item_status::closed || one.decided.is != verdict::kind::no_quorum) continue;
+        other_rounds.push_back(round_title_text(in, one) + " · " + verdict_text(in, one));
     }
     if (!missed.empty())
         lines.push_back(in(words::quorum_missed_in, joined(missed, in(words::and_))));
-    else if (has_quorum)
+    else if (has_quorum && other_rounds.empty())
         lines.emplace_back(in(words::quorum_met_always));
+    lines.insert(lines.end(), other_rounds.begin(), other_rounds.end());
     return lines;
 }
 
@@ -77,6 +87,31 @@ std::string vote_record_text(const voice& in, const decision& of) {
     if (of.opened && of.closed) parts.push_back(voting_period_text(in, of.opened->at, of.closed->at));
     if (const auto needed = ballots_for_quorum(of); needed && of.ballots >= *needed)
         parts.push_back(in(words::quorum_met_with, in.number(of.ballots), in.number(*needed)));
+    return joined(parts, " · ");
+}
+
+std::vector<std::string> runoff_record_lines(const voice& in, const minutes& told, const decision& of) {
+    std::vector<std::string> lines;
+    for (const decision& one : told.decisions)
+        if (one.speaks && one.closed && one.plan.runoff_of && one.plan.runoff_of->item == of.plan.id)
+            lines.push_back(round_title_text(in, one) + " · " + vote_record_text(in, one));
+    return lines;
+}
+
+std::string ballot_sum_text(const voice& in, const decision& of) {
+    std::vector<std::string> parts;
+    std::uint64_t total = 0;
+    const auto add = [&](word name, std::string_view kind) {
+        const std::uint64_t count = of.ballots_that_are(kind);
+        total += count;
+        if (count > 0) parts.push_back(in(words::pair, in(name), in.number(count)));
+    };
+    add(words::counted, "counted");
+    add(words::abstentions, "empty");
+    add(words::vote_log_spoiled, "spoiled");
+    add(words::invalid, "invalid");
+    if (parts.size() < 2) return {};
+    parts.push_back(in(words::pair, in(words::document_total), in.number(total)));
     return joined(parts, " · ");
 }
 

@@ -21,6 +21,12 @@ std::vector<std::string> quorum_lines(const voice& in, const minutes& told);
 // When a vote was held, and its quorum if that was reached. The result states one that was missed.
 std::string vote_record_text(const voice& in, const decision& of);
 
+// The same for each runoff of this vote.
+std::vector<std::string> runoff_record_lines(const voice& in, const minutes& told, const decision& of);
+
+// How the counted, blank, spoiled and invalid ballots add up; "" if all are of one kind.
+std::string ballot_sum_text(const voice& in, const decision& of);
+
 // Those of the letterhead, or else the chair and the secretary of a formal meeting.
 std::vector<std::string> minutes_signatories(const voice& in, const minutes& told);
 

@@ -94,6 +94,8 @@ history_line event_line(const voice& in, const decision& of, const result_event&
     return {&of, kinds.at(static_cast<std::size_t>(event.is)), event.entry, event.at,
         sentences({what_happened(in, of, event),
             has_lapsed(of, event) ? std::string(in(words::history_tie_break_lapsed)) : "",
+            before.decided && before.decided->is == verdict::kind::no_quorum ? std::string(in(words::history_no_quorum))
+                                                                             : "",
             before.decided && before.decided->is != verdict::kind::annulled
                 ? outcome_sentences(in, of, *before.decided, earlier_outcome)
                 : "",

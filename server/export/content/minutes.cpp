@@ -268,6 +268,7 @@ minutes minutes_of(const chronicle& of, utc_seconds now, disclosure::audience re
     told.strategy = strategy_record_of(state, std::max(now, of.until()), reader, source);
     if (told.strategy.attendance.basis == attendance_basis::cards)
         told.strategy.checked_in_without_card = of.checked_in_without_card();
+    told.strategy.present_by_proxy = of.present_by_proxy();
     if (!state.plan().groups.empty()) {
         told.joined = joined_groups(state, told.strategy.attendance);
         told.plan_groups = joined_groups(state, told.strategy.plan_attendance());

@@ -118,6 +118,7 @@ struct strategy_record {
     std::string language{};                     // the workshop's first
     bool omits_progress = false;                // the plan was asked for without it
     std::uint64_t checked_in_without_card = 0;  // in addition to `attendance`; 0 with a head count
+    std::uint64_t present_by_proxy{};           // among all those present
 
     // Who made the plan. Unlike `attendance`, it leaves out those who joined after its approval.
     const workshop_attendance& plan_attendance() const { return plan.version ? plan.attendance : attendance; }

@@ -51,8 +51,8 @@ std::string tie_sentence(const voice& in, const plan_objective& of) {
         for (const plan_runoff::rival& one : of.runoff->over) others.push_back(quoted_name(in, in.text(one.text)));
         return in(words::plan_runoff, joined(others, in(words::and_)), tie_label(in, of));
     }
-    for (const local_text& other : of.tied_with) others.push_back(isolated(in.text(other)));
-    return others.empty() ? "" : in(words::plan_tie_break, joined(others, in(words::and_)));
+    for (const local_text& other : of.tied_with) others.push_back(in.text(other));
+    return others.empty() ? "" : in(words::plan_tie_break, name_list(in, others));
 }
 
 }  // namespace sawt::exporting

@@ -23,8 +23,13 @@ std::string attendance_sentences(const voice& in, const workshop_attendance& att
 }
 
 std::string checked_in_text(const voice& in, const strategy_record& of) {
-    if (of.checked_in_without_card == 0) return {};
-    return in(words::pair, in(words::attendance_checked_in), in.number(of.checked_in_without_card));
+    std::string text;
+    const auto add = [&](word name, std::uint64_t people) {
+        if (people > 0) text.append(text.empty() ? "" : " · ").append(in(words::pair, in(name), in.number(people)));
+    };
+    add(words::attendance_checked_in, of.checked_in_without_card);
+    add(words::attendance_by_proxy, of.present_by_proxy);
+    return text;
 }
 
 std::string attendance_line(const voice& in, const strategy_record& of, const workshop_attendance& attendance) {

@@ -64,11 +64,22 @@ std::string own_label_of(const voice& in, const decision& of, std::string_view o
     return in.translation(spelling.is_string() ? spelling.get<std::string>() : std::string(option));
 }
 
+std::string name_list(const voice& in, const std::vector<std::string>& names) {
+    bool needs_quotes = false;
+    for (const std::string& name : names)
+        for (const char* comma : {",", "،", "、", "，"})
+            needs_quotes = needs_quotes || name.find(comma) != std::string::npos;
+    std::string list;
+    for (const std::string& name : names)
+        list.append(list.empty() ? "" : in(words::and_)).append(needs_quotes ? quoted_name(in, name) : isolated(name));
+    return list;
+}
+
 std::string names_of(const voice& in, const decision& of, std::span<const std::string> options) {
-    std::string names;
-    for (const std::string& option : options)
-        names.append(names.empty() ? "" : in(words::and_)).append(isolated(label_of(in, of, option)));
-    return names;
+    std::vector<std::string> names;
+    names.reserve(options.size());
+    for (const std::string& option : options) names.push_back(label_of(in, of, option));
+    return name_list(in, names);
 }
 
 std::string as_weighted(const voice& in, const std::string& figures) {

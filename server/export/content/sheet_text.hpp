@@ -20,6 +20,9 @@ std::string label_of(const voice& in, const decision& of, std::string_view optio
 
 // The same, except that the first idea of a topic keeps its own words instead of standing for the topic.
 std::string own_label_of(const voice& in, const decision& of, std::string_view option);
+
+// A running list. If a name has a comma of its own, all are quoted.
+std::string name_list(const voice& in, const std::vector<std::string>& names);
 std::string names_of(const voice& in, const decision& of, std::span<const std::string> options);
 
 // "31% of the votes (weighted by group)"

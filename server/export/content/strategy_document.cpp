@@ -196,9 +196,12 @@ strategy_part vote_section(const voice& in, const minutes& told, const std::vect
     const decision& of, std::string title, std::string lead) {
     strategy_part part =
         result_part(in, told, of, std::move(title), {std::move(lead), content::conditions_text(in, of)});
-    std::ranges::move(related_results(in, told, history, of), std::back_inserter(part.paragraphs));
-    if (decides(of.plan) && content::is_formal_meeting(told))
+    if (decides(of.plan) && content::is_formal_meeting(told)) {
+        if (std::string sum = content::ballot_sum_text(in, of); !sum.empty()) part.paragraphs.push_back(std::move(sum));
         part.notes.insert(part.notes.begin(), content::vote_record_text(in, of));
+        std::ranges::move(content::runoff_record_lines(in, told, of), std::back_inserter(part.notes));
+    }
+    std::ranges::move(related_results(in, told, history, of), std::back_inserter(part.paragraphs));
     return subsection(std::move(part));
 }
 

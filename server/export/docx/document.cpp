@@ -156,10 +156,16 @@ ooxml::package word_document(const voice& in, const strategy& of) {
         }
         body += charts.add(write, part.trends, in.is_right_to_left());
         body += write.table(part.table) + write.board(part.board);
+        // Signatures on a page of their own could be attached to any text.
+        const bool is_signed = i + 1 < of.parts.size() && of.parts[i + 1].table.layout == table_layout::signatures;
         for (const std::string& point : part.points)
             body += write.paragraph(point,
-                {.style = "ListBullet", .stays_with_next = &point == part.points.data() && part.points.size() > 1});
-        for (const std::string& note : part.notes) body += write.paragraph(note, {.style = "Small"});
+                {.style = "ListBullet",
+                    .stays_with_next = (&point == part.points.data() && part.points.size() > 1) ||
+                        (is_signed && &point == &part.points.back())});
+        for (const std::string& note : part.notes)
+            body +=
+                write.paragraph(note, {.style = "Small", .stays_with_next = is_signed && &note == &part.notes.back()});
     }
     return framed_document(in, of, sections, std::move(links), std::move(files));
 }

@@ -124,8 +124,10 @@ std::vector<sheet_words> motion_headline(const sheet_reading& in, const verdict&
     const auto in_favour = in.score(vote.in_favour).value_or(0);
     const auto opposed = in.score(against).value_or(0);
     const sheet_words outcome{is_approved ? "motion_approved" : "motion_rejected"};
-    if (is_approved || !decided.needed) return {outcome, {"motion_votes", {{"n", in_favour}, {"against", opposed}}}};
-    if (const majority_base base = majority_in(vote.params).base; base != majority_base::cast)
+    const majority_base base = majority_in(vote.params).base;
+    if ((is_approved && base == majority_base::cast) || !decided.needed)
+        return {outcome, {"motion_votes", {{"n", in_favour}, {"against", opposed}}}};
+    if (base != majority_base::cast)
         return {outcome,
             {base == majority_base::present ? "motion_short_present" : "motion_short_members",
                 {{"n", in_favour}, {"against", opposed}, {"needed", *decided.needed}, {"of", decided.of.value_or(0)}}}};

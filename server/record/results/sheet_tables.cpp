@@ -2,6 +2,7 @@
 #include "sheet_number.hpp"
 #include "sheet_reading.hpp"
 
+#include "server/record/counting/majority_rule.hpp"
 #include "server/record/counting/weighted_distribution.hpp"
 
 #include <algorithm>
@@ -38,7 +39,9 @@ sheet_table sums(const sheet_reading& in) {
     // An estimate of strength has no unit of its own.
     if (is_wins && in.told({"estimable"}) != nullptr) table.heads.front() = word("ability");
     const bool intervals = has_stats(in, "low"), means = has_stats(in, "mean"), duels = has_stats(in, "wins");
-    if (in.has_shares()) table.heads.emplace_back(word("share"));
+    // A share of the votes cast would be mistaken for a share of those present, or of all members.
+    const bool shows_shares = in.has_shares() && majority_in(in.vote().params).base == majority_base::cast;
+    if (shows_shares) table.heads.emplace_back(word("share"));
     if (intervals) table.heads.emplace_back(word("interval"));
     if (means) table.heads.emplace_back(word("mean"));
     if (duels) table.heads.insert(table.heads.end(), {word("won"), word("lost")});
@@ -46,7 +49,7 @@ sheet_table sums(const sheet_reading& in) {
     for (sheet_row& row : table.rows) {
         const auto score = in.score(row.id);
         row.cells.push_back(in.has_shares() ? sheet_cell(score.value_or(0)) : in.score_cell(row.id));
-        if (in.has_shares()) row.cells.emplace_back(sheet_share{base > 0 ? rational(score.value_or(0) / base) : 0});
+        if (shows_shares) row.cells.emplace_back(sheet_share{base > 0 ? rational(score.value_or(0) / base) : 0});
         if (intervals) {
             const auto low = in.number({"stats", row.id, "low"}), high = in.number({"stats", row.id, "high"});
             row.cells.push_back(low && high ? sheet_cell(sheet_span{*low, *high, true}) : sheet_cell());

@@ -107,9 +107,16 @@ std::uint64_t workshop::voters_of(std::string_view group) const {
 // where they went.
 attendance workshop::joined(const vote_round& round) const {
     attendance here{voters(), by_group_};
-    for (const auto& [group, cards] : cards_.unclaimed()) {
-        here.all += cards;
-        here.by_group[group] += cards;
+    const auto add_cards = [&](const std::string& group, std::uint64_t many) {
+        here.all += many;
+        here.by_group[group] += many;
+    };
+    // A spare card cannot be told from an absent member's, so if there are spares, only cards in use count.
+    if (plan_.meeting && plan_.meeting->members && cards_.totals().valid() > *plan_.meeting->members) {
+        for (const voting_card& card : cards_.all())
+            if (card.is_on_paper && !card.is_revoked && card.holder.empty()) add_cards(card.group, 1);
+    } else {
+        for (const auto& [group, cards] : cards_.unclaimed()) add_cards(group, cards);
     }
     here.all = std::max<std::uint64_t>(here.all, round.by_voter().size() - round.excluded.size());
     const auto spare = [&](const std::string& group) {

@@ -16,6 +16,18 @@ export function attendeesOf({ cards, rows }) {
 export const isPresent = ({ claimed_at, on_paper, row }) =>
   claimed_at !== undefined || on_paper === true || row?.present === true;
 
+/**
+ * How many the list shows as present and how many a vote would count, or null if they agree. A list without ticks does not
+ * contradict a higher head count. @param {Attendee[]} attendees
+ */
+export function differingAttendance(attendees, head_count = 0) {
+  const present = attendees.filter((one) => one.state !== 'revoked' && isPresent(one)),
+    in_use = present.filter(({ state, on_paper }) => state === 'claimed' || on_paper).length,
+    listed = present.length,
+    counted = head_count || in_use;
+  return listed > counted || (listed < counted && listed > in_use) ? { listed, counted } : null;
+}
+
 /** @param {Pick<Desk, 'i18n' | 'state'>} desk @param {string | undefined} id @param {string} [lang] */
 export const groupName = ({ i18n, state }, id, lang) =>
   i18n.pick(state.workshop?.groups.find((group) => group.id === id)?.name, lang).text;

@@ -48,6 +48,10 @@ function commandsFor(state, wanted, current, changes_meaning) {
   );
 }
 
+/** A workshop that is named after the question follows its correction. @param {State} state @param {Definition} wanted @param {Definition} current @returns {Act[]} */
+const titleCommands = ({ workshop }, { title }, current) =>
+  isEqual(workshop?.title, current.title) && !isEqual(title, current.title) ? [{ do: 'agenda', what: { title } }] : [];
+
 /** @param {{item: Item}} props as it was when the form opened */
 function AmendForm({ item }) {
   const desk = useDesk(),
@@ -82,7 +86,10 @@ function AmendForm({ item }) {
     const { value, conflicts } = mergeEdit({ opened, untouched: opened, edited, current }, winner);
     // An answer holds only for the conflicts that were shown.
     if (conflicts.length > 0 && !(winner && isEqual(conflicts, asked))) return (setAsked(conflicts), false);
-    const answer = await desk.editor.apply(commandsFor(desk.state, value, current, changes_meaning));
+    const answer = await desk.editor.apply([
+      ...commandsFor(desk.state, value, current, changes_meaning),
+      ...titleCommands(desk.state, value, current),
+    ]);
     if (!answer.done) setError(answer.text ?? t('no_answer'));
     return answer.done;
   }

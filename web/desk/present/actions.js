@@ -26,6 +26,7 @@ import { pollLeftBehind } from '../state/closing.js';
 import { isCollecting } from '../state/collecting.js';
 import { missingWords, turnoutOf } from '../state/turnout.js';
 import { collectsIdeas, hasBoard } from '../board/rules.js';
+import { closingWarning } from '../state/closing.js';
 import { canReopen, hasBallots, isArmed, isCarrying, isWritten, roundOf, takesHands } from '../state/ui.js';
 import { verbOf } from '../state/verbs.js';
 import { hasTooFewToClose, hasTooFewToOpen } from '../state/warnings.js';
@@ -130,7 +131,7 @@ function closing({ i18n, state, ui, clock }, item) {
   if (!isArmed(ui, item, clock())) return { label: i18n.t(verbOf(item, 'act_close')), detail };
   if (hasTooFewToClose(state, item))
     return { tone: 'warn', label: i18n.t('close_anyway'), detail: i18n.t('stays_hidden') };
-  return { tone: 'warn', label: i18n.t('act_close_sure'), detail };
+  return { tone: 'warn', label: i18n.t('act_close_sure'), detail: closingWarning(i18n, state, item) };
 }
 
 /** It has no key, so that pressing the main one again loses nobody's text. @param {Desk} desk @param {Item} item @returns {ButtonProps} */
@@ -255,10 +256,8 @@ export function reopen({ commands, dialogs, state }, item) {
   if (isByTables(item) || !roundOf(item, item.round)?.seen) return commands.open(item);
   // The room has seen no result that could sway it.
   const tally = tallyOf(state, item.id);
-  if (tally?.ballots === 0 || isWithheld(tally))
-    return item.results === 'live' ? commands.open(item) : commands.reopen(item);
-  if (!isWritten(item)) return dialogs.reopen(item);
-  return item.results === 'live' ? commands.open(item) : commands.reopen(item);
+  if (tally?.ballots === 0 || isWithheld(tally)) return commands.reopen(item);
+  return isWritten(item) ? commands.reopen(item) : dialogs.reopen(item);
 }
 
 /** @param {Desk} desk @returns {ButtonProps} */

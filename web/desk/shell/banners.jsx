@@ -12,7 +12,7 @@ import { SampleBar } from '../sample/bar.jsx';
 import { isStory } from '../sample/story.js';
 import { closeNowButton } from '../present/actions.js';
 import { isCollecting } from '../state/collecting.js';
-import { missingWords, turnoutOf } from '../state/turnout.js';
+import { closingWarning } from '../state/closing.js';
 import { canLock, isArmed, leftOpen } from '../state/ui.js';
 import { verbOf } from '../state/verbs.js';
 
@@ -94,7 +94,7 @@ function StillOpen({ item }) {
         {
           act: 'close-left',
           label: t(collects ? 'collecting' : sure ? 'act_close_sure' : verbOf(item, 'act_close')),
-          detail: sure ? missingWords(i18n, item, turnoutOf(state, item)) : undefined,
+          detail: sure ? closingWarning(i18n, state, item) : undefined,
           tone: sure ? 'warn' : 'plain',
           busy: collects,
           run: () => commands.close(item),

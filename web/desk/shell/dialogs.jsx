@@ -6,6 +6,7 @@ import { confirmDialog, showDialog } from '../components/dialog.jsx';
 import { openImportDialog } from '../deck/deck_dialogs.jsx';
 import { openAmendForm } from '../editor/amend_form.jsx';
 import { openWorkshopForm } from '../settings/settings_dialog.jsx';
+import { checkThosePresent } from '../meeting/present_check.js';
 import { askAboutPiles, askForPaperOnly, openTeller } from '../paper/dialogs.jsx';
 import { PrintBallotsDialog } from '../paper/print_dialog.jsx';
 import { addVote, editCosts, editItem } from '../prepare/commands.js';
@@ -43,6 +44,7 @@ export function createDialogs(desk) {
     teller: (item) => openTeller(desk, item),
     paperOnly: keepingPlan((item) => askForPaperOnly(desk, item)),
     unfinishedPiles: (item) => askAboutPiles(desk, item),
+    thosePresent: (item) => checkThosePresent(desk, () => desk.commands.sendClose(item)),
     startSurvey: opening(StartDialog),
     endSurvey: opening(EndDialog),
     useSurvey: () => openUseDialog(desk),
@@ -61,22 +63,25 @@ export function createDialogs(desk) {
     annul: (item) => showDialog(desk, () => <AnnulDialog item={item} />),
     typingErrors: (item) => showDialog(desk, () => <TypingErrorsDialog item={item} />),
     latecomers: (item) => void openLatecomersDialog(desk, item),
-    reopen: keepingPlan((item) =>
-      confirmDialog(desk, {
+    reopen: keepingPlan((item) => {
+      const is_live = item.results === 'live',
+        has_limits = roundOf(item, item.round)?.limits,
+        is_harmless = is_live && !has_limits;
+      return confirmDialog(desk, {
         name: 'reopen',
-        title: t(roundOf(item, item.round)?.limits ? 'reopen_limits_title' : 'reopen_title'),
-        text: t(roundOf(item, item.round)?.limits ? 'reopen_limits_text' : 'reopen_text'),
+        title: t(has_limits ? 'reopen_limits_title' : is_live ? 'reopen_live_title' : 'reopen_title'),
+        text: t(has_limits ? 'reopen_limits_text' : 'reopen_text'),
         actions: [
           {
             act: 'reopen-sure',
-            label: t('reopen_sure'),
-            tone: 'danger',
+            label: t(is_live ? 'open_again' : 'reopen_sure'),
+            tone: is_harmless ? 'act' : 'danger',
             run: () => void desk.commands.reopen(item),
           },
-          { act: 'round-sure', label: t('act_round'), tone: 'act', run: () => newRound(item) },
+          { act: 'round-sure', label: t('act_round'), tone: is_harmless ? 'plain' : 'act', run: () => newRound(item) },
         ],
-      }),
-    ),
+      });
+    }),
     round: keepingPlan((item) =>
       confirmDialog(desk, {
         name: 'round',

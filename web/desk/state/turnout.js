@@ -1,7 +1,7 @@
 // How many have voted, of how many: while voting is open of those who are here, once it is closed of those who could vote then. Pure but
 // for the words.
 
-import { awaitedPapers } from '../../shared/awaited_papers.js';
+import { awaitedPapers, hasPaperBallot } from '../../shared/awaited_papers.js';
 import { electorateOf } from '../../shared/electorate.js';
 import { countsEveryone } from '../../shared/outage.js';
 import { isPaperOnly } from '../../shared/paper.js';
@@ -12,12 +12,23 @@ import { verbOf } from './verbs.js';
 
 /** @typedef {{voted: number, of: number, here: boolean, present?: number, incomplete?: number, cut_off?: number, tablet?: number, papers?: number, channels?: import('../../shared/wire.js').Channels}} Turnout here: of those who are here now; present: how many those are, where `of` is a fixed electorate; incomplete: projects with gaps; cut_off: online participants who cannot vote; tablet: people who used the shared tablet before and have not in this round; papers: those of the missing who vote on paper */
 
-/** The shared tablet's users have no connection to count, so its busiest round says how many they are. @param {State} state */
-const tabletUsers = ({ items }) =>
-  Object.values(items)
+/** The shared tablet's users have no connection to count, so its busiest round says how many they are. @param {Item[]} items */
+const tabletUsers = (items) =>
+  items
     .flatMap((item) => (isByTables(item) ? [] : (item.rounds ?? [])))
     .filter((round) => round.status === 'closed' && round.void === undefined && round.paper !== 'only')
     .reduce((most, { channels }) => Math.max(most, channels?.tablet ?? 0), 0);
+
+/** In a vote without a paper ballot, the holders of paper cards use the tablet too. @param {State} state @param {Item} item */
+function awaitedOnTablet(state, item) {
+  const items = Object.values(state.items),
+    { on_paper = 0, present = 0 } = state.room.cards ?? {},
+    tally = tallyOf(state, item.id, item.round),
+    done = tally?.channels?.tablet ?? 0;
+  if (on_paper === 0) return tabletUsers(items) - done;
+  const expected = tabletUsers(items.filter(hasPaperBallot)) + (hasPaperBallot(item) ? 0 : on_paper);
+  return Math.min(expected - done, present - (tally?.ballots ?? 0));
+}
 
 /** Projects that the facilitator types are not ballots. @param {State} state @param {Item} item @param {number} round */
 const tablesWithProjects = (state, item, round) =>
@@ -52,7 +63,7 @@ export function turnoutOf(state, item, round = item.round) {
       here && !isPaperOnly(item) ? Object.values(room.cut_off ?? {}).reduce((sum, people) => sum + people, 0) : 0;
   const awaits_tablet =
       item.status === 'open' && round === item.round && !is_growing && !isByTables(item) && !isPaperOnly(item),
-    tablet = awaits_tablet ? tabletUsers(state) - (tally?.channels?.tablet ?? 0) : 0;
+    tablet = awaits_tablet ? awaitedOnTablet(state, item) : 0;
   return {
     voted,
     of,

@@ -3,6 +3,7 @@
 
 import { adoptedBy, chartOf } from '../../shared/chart_model.js';
 import { shareTexts, valueText } from '../../shared/chart_text.js';
+import { joinNames } from '../../shared/sheet.js';
 
 /** @typedef {import('../../shared/wire.js').Item} Item */
 /** @typedef {import('../../shared/wire.js').Wire} Wire */
@@ -60,7 +61,11 @@ export function tell({ item, tally, final }, i18n, sorted) {
     /** What belongs beside an option, without its ties. @param {string} id */
     notes: (id) => row(id).notes.filter(({ say }) => !say.startsWith('tied_')),
     /** @param {string[]} ids */
-    names: (ids) => ids.map((id) => `\u2068${label(id).text}\u2069`).join(i18n.t('and')),
+    names: (ids) =>
+      joinNames(
+        i18n,
+        ids.map((id) => `\u2068${label(id).text}\u2069`),
+      ),
   };
 }
 

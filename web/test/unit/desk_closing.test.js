@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { differingAttendance } from '../../desk/cards/attendees.js';
 import { removeOptionsCommand } from '../../desk/ideas/remove_options.js';
 import { reopen } from '../../desk/present/actions.js';
 import { itemToReturnTo } from '../../desk/present/next_step.js';
 import { sampleStep } from '../../desk/sample/steps.js';
-import { asksBeforeClosing } from '../../desk/state/closing.js';
+import { asksBeforeClosing, closingWarning } from '../../desk/state/closing.js';
 import { nextStep, stateOf } from './next_step/states.js';
 
 const STAGE = { view: 'item', item: 'v' };
@@ -85,7 +86,7 @@ test('reopening asks only if the room has seen a result', () => {
     reopen(
       {
         state: stateOf([item], STAGE, { tallies: { 'v/1': tally } }),
-        commands: { open: () => 'opens' },
+        commands: { reopen: () => 'opens' },
         dialogs: { reopen: () => 'asks' },
       },
       item,
@@ -99,4 +100,40 @@ test('after a look back, the next item is the one that the day had reached', () 
   const items = [vote(), { id: 'talk', kind: 'slide' }, { id: 'end', kind: 'slide' }],
     next = (reached) => itemToReturnTo(stateOf(items, { ...STAGE, reached }), { passed: [] }, items[0])?.id;
   assert.deepEqual([next('end'), next('v')], ['end', undefined]);
+});
+
+test('closing without a quorum warns, even if everyone present has voted', () => {
+  const item = vote({ decides: true, params: { eligible: 40, quorum: '1/2' } });
+  assert.deepEqual(
+    [19, 20].map((ballots) => asks(item, { ballots, here: ballots })),
+    [true, false],
+  );
+  assert.equal(closingWarning({ t: String }, stateOf([item], STAGE), item), 'close_no_quorum');
+});
+
+test('named and ranked votes wait for the holders of paper cards', () => {
+  for (const more of [{ secrecy: 'named', form: { ballot: 'choice' } }, { form: { ballot: 'ranking' } }])
+    for (const tablet of [0, 2, 3]) {
+      const item = vote({ decides: true, ...more }),
+        room = { item: 'v', voters: 7, connected: 7, here: 7 + tablet, cards: { valid: 20, on_paper: 3, present: 10 } },
+        tallies = { 'v/1': { ballots: 7 + tablet, channels: { tablet } } };
+      assert.equal(
+        asksBeforeClosing(stateOf([item], STAGE, { room, tallies, workshop: { admission: 'cards' } }), item),
+        tablet < 3,
+      );
+    }
+});
+
+test('the participant list disputes the number present if it has ticks or more people', () => {
+  const row = { present: true },
+    used = [{ state: 'claimed', claimed_at: 1 }, { on_paper: true }, { state: 'revoked', row }, { state: 'unclaimed' }],
+    ticked = [...used, { state: 'unclaimed', row }];
+  assert.deepEqual(
+    [0, 1, 5].map((count) => differingAttendance(used, count)?.counted),
+    [undefined, 1, undefined],
+  );
+  assert.deepEqual(
+    [0, 3, 5].map((count) => differingAttendance(ticked, count)?.counted),
+    [2, undefined, 5],
+  );
 });

@@ -152,3 +152,10 @@ test('what must fit is asked of every page, and the page on the wall stays', () 
   );
   assert.equal(pager.page, 1);
 });
+
+test('the status region stops saying that voting is closed as soon as it reopens', () => {
+  const announcer = new Announcer();
+  announcer.offer('Closed', 0, false, 'closed');
+  assert.equal(announcer.offer('Open', 100, false, 'open'), '');
+  assert.equal(announcer.due(10_000), 'Open');
+});
