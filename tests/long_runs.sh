@@ -123,9 +123,14 @@ bench() {
         SAWT_LIBRARY=${SAWT_LIBRARY:-no} build release sawt
         exec node tests/bench/sorting.mjs "${@:2}"
     fi
-    if [[ ${1:-} =~ ^(audience|history|import|strategy|traffic)$ ]]; then
+    if [[ ${1:-} =~ ^(audience|history|import|strategy)$ ]]; then
         SAWT_LIBRARY=${SAWT_LIBRARY:-no} build release sawt
         exec node "tests/bench/$1.mjs" "${@:2}"
+    fi
+    if [ "${1:-}" = workshops ]; then
+        install_missing postgresql
+        SAWT_LIBRARY=${SAWT_LIBRARY:-no} build release sawt
+        exec node tests/bench/many_workshops.mjs "${@:2}"
     fi
     if [ "${1:-}" = programme ]; then
         install_chromium
@@ -145,9 +150,19 @@ bench() {
         SAWT_LIBRARY=${SAWT_LIBRARY:-no} build release sawt
         exec node tests/bench/first_ballot.mjs "${@:2}"
     fi
-    install_chromium
-    unpack_peers
-    npm_packages build tests/load/compare
-    SAWT_LIBRARY=${SAWT_LIBRARY:-no} build release sawt sawt-load raw-server beast-server # the check page takes no part
+    local word parts='' programs=(sawt sawt-load raw-server)
+    for word; do
+        [[ $word != --* ]] || break
+        parts+=" $word"
+    done
+    install_missing "${build_packages[@]}"
+    npm_packages all
+    [[ $parts =~ ^(\ (compare|headline|servers))+$ ]] || install_chromium
+    if [[ -z $parts || $* =~ servers|quick ]]; then
+        unpack_peers
+        npm_packages build tests/load/compare
+        programs+=(beast-server)
+    fi
+    SAWT_LIBRARY=${SAWT_LIBRARY:-no} build release "${programs[@]}" # the check page takes no part
     exec node tests/load/compare/run.mjs "$@"
 }

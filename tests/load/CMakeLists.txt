@@ -15,7 +15,8 @@ endforeach()
 # Some hundred phones against the program as people run it. Figures are for the machine that they are taken on, so the suite asks for none.
 find_program(NODE node REQUIRED)
 add_test(NAME load COMMAND ${NODE} ${CMAKE_CURRENT_SOURCE_DIR}/load_test.mjs)
-add_test(NAME bench_goals COMMAND ${NODE} --test ${CMAKE_CURRENT_SOURCE_DIR}/compare/tables.test.mjs)
+add_test(NAME bench_goals COMMAND ${NODE} --test ${CMAKE_CURRENT_SOURCE_DIR}/compare/tables.test.mjs
+  ${CMAKE_CURRENT_SOURCE_DIR}/compare/comparison.test.mjs)
 set_tests_properties(load PROPERTIES TIMEOUT 600
   ENVIRONMENT "SAWT_PROGRAM=$<TARGET_FILE:sawt>;SAWT_LOAD=$<TARGET_FILE:sawt-load>;RAW_SERVER=$<TARGET_FILE:raw-server>;SAWT_SANITIZE=${SAWT_SANITIZE}")
 add_test(NAME overload COMMAND ${NODE} --test ${CMAKE_CURRENT_SOURCE_DIR}/overload.test.mjs)

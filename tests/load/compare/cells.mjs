@@ -2,15 +2,16 @@
 // Tables and goals name the cells they need; each cell runs once a round, whoever needs it, and the rounds are interleaved (A B C, A B C, …), so
 // that what the machine does besides meets all of them alike.
 
-import { execFileSync, spawn } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 import { contenders, loadProgram } from './contenders.mjs';
-import { kept, start } from './servers.mjs';
+import { lossesIn, LostBallots } from './losses.mjs';
+import { kept } from './servers.mjs';
 
-/** @typedef {{id: string, contender: string, bytes: number, serve: object, load: object, busy_loops?: number}} cell */
+/** @typedef {{id: string, contender: string, bytes: number, serve: object, load: object, build?: import('./builds.mjs').Build}} cell */
 
 const words = (options) =>
   Object.entries(options).flatMap(([name, value]) => (value === true ? [name] : [name, String(value)]));
@@ -27,9 +28,9 @@ export const cell = (contender, load, { bytes = 300, serve = {} } = {}) => ({
 // Fewer phones get more tallies a second, and are watched for longer, so that each cell has deliveries enough to tell their cost.
 const paces = { 1000: [10, 15], 5000: [5, 6], 10000: [5, 6], 17000: [2, 8] };
 
-export function fanOut(contender, phones, bytes = 300) {
+export function fanOut(contender, phones) {
   const [perSecond, seconds] = paces[phones];
-  return cell(contender, { '--phones': phones, '--tallies-per-s': perSecond, '--seconds': seconds }, { bytes });
+  return cell(contender, { '--phones': phones, '--tallies-per-s': perSecond, '--seconds': seconds });
 }
 
 function figuresOf(words) {
@@ -47,11 +48,17 @@ function figuresOf(words) {
   });
 }
 
-/** Puts a process on one core with busy loops, which stop by themselves. @param {number} pid @param {number} loops */
-function shareCore(pid, loops) {
-  execFileSync('taskset', ['--all-tasks', '--pid', '--cpu-list', '0', String(pid)]);
-  const loop = ['--cpu-list', '0', 'timeout', '180', 'sh', '-c', 'while :; do :; done'];
-  return Array.from({ length: loops }, () => start('taskset', loop));
+/** @template T @param {(folder: string) => Promise<T>} work */
+export async function inScratchFolder(work) {
+  const folder = mkdtempSync(join(tmpdir(), 'sawt-bench-'));
+  const tidy = () => rmSync(folder, { recursive: true, force: true });
+  process.once('exit', tidy);
+  try {
+    return await work(folder);
+  } finally {
+    tidy();
+    process.removeListener('exit', tidy);
+  }
 }
 
 /**
@@ -62,23 +69,19 @@ function shareCore(pid, loops) {
 export async function run(one, share = 1) {
   if (one.measure) return one.measure(share);
   const load = { ...one.load, '--phones': Math.ceil(one.load['--phones'] * share) };
-  const folder = mkdtempSync(join(tmpdir(), 'sawt-bench-'));
-  const tidy = () => rmSync(folder, { recursive: true, force: true });
-  process.once('exit', tidy);
-  let server,
-    rivals = [];
-  try {
-    server = await contenders[one.contender].begin(folder, one);
-    if (one.busy_loops) rivals = shareCore(server.pid, one.busy_loops);
-    const figures = await figuresOf([...server.words, '--server-pid', String(server.pid), ...words(load)]);
-    if (!figures.coming.all_came) throw new Error('not all phones could come in');
-    return figures;
-  } catch (error) {
-    throw new Error(`${one.id}: ${error.message}${server ? `\n${server.said()}` : ''}`);
-  } finally {
-    await Promise.all(rivals.map((loop) => loop.stop()));
-    await server?.stop();
-    tidy();
-    process.removeListener('exit', tidy);
-  }
+  return inScratchFolder(async (folder) => {
+    const server = await contenders[one.contender].begin(folder, one);
+    try {
+      const figures = await figuresOf([...server.words, '--server-pid', String(server.pid), ...words(load)]);
+      if (!figures.coming.all_came) throw new Error('not all phones could come in');
+      if (lossesIn(figures) > 0)
+        throw new LostBallots(`${lossesIn(figures)} were unanswered, lost, moved or counted twice`);
+      return figures;
+    } catch (error) {
+      error.message += `\n${server.said()}`;
+      throw error;
+    } finally {
+      await server.stop();
+    }
+  });
 }

@@ -1,14 +1,16 @@
 // Who takes part in the comparison, in the order in which each round runs them and the tables name them.
 
 import { availableParallelism } from 'node:os';
+import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 import { peers } from './peers.mjs';
 import { sawt } from './sawt.mjs';
 import { freePort, listening, ready, start } from './servers.mjs';
 
-const built = (name) => fileURLToPath(new URL(`../../../build/release/${name}`, import.meta.url));
-export const loadProgram = built('sawt-load');
+export const loadProgram =
+  process.env.SAWT_LOAD ?? fileURLToPath(new URL('../../../build/release/sawt-load', import.meta.url));
+const built = (name) => join(dirname(loadProgram), name);
 
 /** The yardstick: what the system itself takes for so many send() calls, with next to nothing around them. */
 async function raw(threads) {

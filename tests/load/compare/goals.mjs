@@ -1,9 +1,10 @@
-// What Sawt's live delivery must reach. A goal names its cells; each of its measures is worked out from their figures in one round, so a ratio only
+// What Sawt's live delivery should reach. A goal names its cells; each of its measures is worked out from their figures in one round, so a ratio only
 // ever compares neighbours in time, and is judged by the median of all rounds.
 
 import { cell, fanOut } from './cells.mjs';
 import { consoleOpening, consoleTyping } from './console_editing.mjs';
 import { diskFlush } from './disk_flush.mjs';
+import { lossesIn } from './losses.mjs';
 import { liveChart, liveCloud } from './projector_drawing.mjs';
 import { projectorLatency } from './projector_latency.mjs';
 
@@ -39,7 +40,7 @@ const flush = { id: 'disk flush', measure: diskFlush };
 const rawInterval = (raw) => Math.max(100, spread(raw));
 
 /** A ballot is flushed, waits for the next broadcast, and is sent to every phone. @param {number} row @param {string} what @param {object} one cell */
-const toEveryPhone = (row, what, one, is_target = false) => ({
+const toEveryPhone = (row, what, one) => ({
   row,
   what: `from a ballot to every phone, ${what}`,
   cells: [one, fanOut('raw', one.load['--phones']), flush],
@@ -55,7 +56,6 @@ const toEveryPhone = (row, what, one, is_target = false) => ({
         : ballots.ballot_to_every_phone_ms?.[name] / (disk[name] + waited * rawInterval(raw) + spread(raw)),
     absolute: absolute(({ ballots }) => ballots.ballot_to_every_phone_ms?.[name], 'ms'),
     most,
-    is_target,
   })),
 });
 
@@ -82,7 +82,6 @@ const againstMinimal = (name, pick) => ({
   of: ratio(pick),
   absolute: absolute(pick, 'ms'),
   most: 1.25,
-  is_target: true,
 });
 
 const pageGoals = [
@@ -109,7 +108,7 @@ const pageGoals = [
     row: 14,
     what: 'projector page slowed 4 times, a cloud of 200 words',
     cells: [cloud(4)],
-    measures: [{ ...longestTask, is_target: true }],
+    measures: [longestTask],
   },
   {
     row: 15,
@@ -145,7 +144,7 @@ const toProjector = (phones, most) => ({
   measures: ['p50', 'p99'].map((name) => ({ name, unit: 'ms', of: ([latency]) => latency[name], most: most[name] })),
 });
 
-/** A measure is to be at `most` or at `least` so much; `aim` would be better still. With `is_target`, missing it is reported but no failure. @type {{row: number, what: string, cells: object[], measures: {name: string, unit: string, of: (figures: object[]) => number, absolute?: {of: (figures: object[]) => number, unit: string}, most?: number, least?: number, aim?: number, is_target?: boolean}[]}[]} */
+/** A measure is to be at `most` or at `least` so much; `aim` would be better still. @type {{row: number, what: string, cells: object[], measures: {name: string, unit: string, of: (figures: object[]) => number, absolute?: {of: (figures: object[]) => number, unit: string}, most?: number, least?: number, aim?: number}[]}[]} */
 export const goals = [
   {
     row: 1,
@@ -196,7 +195,6 @@ export const goals = [
         of: ratio(perSecond),
         absolute: absolute(perSecond, '/s'),
         least: 0.8,
-        is_target: true,
       },
       {
         name: "against the plain loop's deliveries",
@@ -204,7 +202,6 @@ export const goals = [
         of: ([durable, , raw]) => (perSecond(durable) * cost(raw)) / 1e6,
         absolute: absolute(perSecond, '/s'),
         least: 0.9,
-        is_target: true,
       },
     ],
   },
@@ -224,7 +221,7 @@ export const goals = [
     ],
   },
   toEveryPhone(8, '5,000 phones, 1,000 ballots/s', voting),
-  toEveryPhone(9, 'when 10,000 vote within 2 s', hall({ '--phones': 10000, '--once-within': 2, '--seconds': 3 }), true),
+  toEveryPhone(9, 'when 10,000 vote within 2 s', hall({ '--phones': 10000, '--once-within': 2, '--seconds': 3 })),
   {
     row: 10,
     what: '5 % of 5,000 phones stop reading',
@@ -301,8 +298,7 @@ export const goals = [
       {
         name: 'ballots lost, or counted twice',
         unit: '',
-        of: ([{ ballots, log }]) =>
-          ballots.without_receipt + ballots.receipts_changed + log.lost + log.misplaced + log.twice,
+        of: ([figures]) => lossesIn(figures),
         most: 0,
       },
     ],

@@ -18,19 +18,12 @@ function said(program, ...words) {
 const packaged = (name) => JSON.parse(read(new URL(`node_modules/${name}/package.json`, import.meta.url))).version;
 const unpacked = (name) =>
   read(`${top}/build/peers/versions`).match(new RegExp(`^${name} (.*)$`, 'm'))?.[1] ?? 'unknown';
-const setting = (path) => read(`/proc/sys/${path}`).trim();
 
-/** @returns {string[]} one line for each thing that a figure may depend on */
-export function conditions() {
-  const [core] = cpus();
-  const system = read('/etc/os-release').match(/^PRETTY_NAME="?(.*?)"?$/m)?.[1];
-  return [
-    `${cpus().length} cores (${core.model}), ${Math.round(totalmem() / 2 ** 30)} GiB, Linux ${release().match(/^[\d.]+/)[0]}, ${system}`,
-    `${said('g++', '--version')}; Sawt built with the preset \`release\``,
-    `node ${process.versions.node}, ws ${packaged('ws')}, socket.io ${packaged('socket.io')}, nginx ${unpacked('nginx')} with nchan ${unpacked('libnginx-mod-nchan')}, nats-server ${unpacked('nats-server')}`,
-    `TCP congestion control ${setting('net/ipv4/tcp_congestion_control')}, ${read('/proc/self/limits').match(/^Max open files\s+(\d+)/m)[1]} descriptors a process`,
-  ];
-}
+export const conditions = () =>
+  `${cpus().length} cores (${cpus()[0].model}), ${Math.round(totalmem() / 2 ** 30)} GiB, Linux ${release().match(/^[\d.]+/)[0]} and GCC ${said('g++', '-dumpfullversion')}`;
+
+export const peerVersions = () =>
+  `node ${process.versions.node}, ws ${packaged('ws')}, socket.io ${packaged('socket.io')}, nginx ${unpacked('nginx')} with nchan ${unpacked('libnginx-mod-nchan')}, nats-server ${unpacked('nats-server')}`;
 
 /** In clock ticks since the machine started: all cores' work, what the host took from this machine, and the work of this process and its ended children. */
 function ticks() {

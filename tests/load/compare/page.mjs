@@ -1,30 +1,23 @@
-// The page of results: where they come from, the goals, and the tables beside the peers.
+// Renews the generated parts of docs/benchmarks.md. A part is a table, followed by a list of the runs that it comes from.
 
-import { conditions } from './machine.mjs';
-import { fanOutTable, goalTable, judged, short } from './tables.mjs';
+const partOf = (name) => new RegExp(`(?<=<!-- ${name}: begin -->\\n)[^]*(?=<!-- ${name}: end -->)`);
+const rowOf = (line) => parseInt(line.slice(1));
 
-/** @param {{rounds: Map<string, object>[], goals: object[], sizes: number[][], share: number, others: object, command: string}} of */
-export function page({ rounds, goals, sizes, share, others, command }) {
-  const lines = judged(goals, rounds),
-    missed = lines.filter(({ fails }) => fails).length;
-  const busy = `The run took ${short(others.minutes)} minutes. Other programs used ${short(others.others)} cores, and the hypervisor ${short(others.stolen)}.`;
-  const parts = [
-    '## Setup',
-    `\`${command}\`, ${rounds.length} ${rounds.length === 1 ? 'round' : 'rounds'}, ${new Date().toISOString().slice(0, 10)}`,
-    [...conditions(), busy].map((line) => `- ${line}`).join('\n'),
-    ...(share < 1
-      ? [
-          `**Only ${short(100 * share)} % of the phones took part, so this tells that the comparison runs, and nothing else.**`,
-        ]
-      : []),
-    '## Goals',
-    missed === 0 ? 'All required goals are met.' : `Required goals that are missed: ${missed}.`,
-    goalTable(lines),
-  ];
-  if (sizes.length > 0)
-    parts.push(
-      '## Broadcast compared with other servers',
-      ...sizes.map(([phones, bytes]) => fanOutTable(rounds, phones, bytes)),
-    );
-  return `${parts.join('\n\n')}\n`;
+/** @param {string} page @param {string} name @param {string} table @param {string} source describes the run, in one line */
+export const withPart = (page, name, table, source) =>
+  page.replace(partOf(name), () => `\n${table}\n\n- ${source}\n\n`);
+
+/** Like withPart, but keeps the numbered rows that `table` lacks, and their sources. @type {typeof withPart} */
+export function withRows(page, name, table, source) {
+  const old = page.match(partOf(name))[0].split('\n'),
+    [head, rule, ...fresh] = table.split('\n'),
+    renewed = new Set(fresh.map(rowOf)),
+    kept = old.filter((line) => /^\| \d/.test(line) && !renewed.has(rowOf(line)));
+  if (kept.length === 0) return withPart(page, name, table, source);
+  const label = `${renewed.size === 1 ? 'Row' : 'Rows'} ${[...renewed].join(', ')}: `,
+    sources = old
+      .filter((line) => line.startsWith('- ') && !line.startsWith(`- ${label}`))
+      .map((line) => line.slice(2)),
+    rows = [...kept, ...fresh].sort((a, b) => rowOf(a) - rowOf(b));
+  return withPart(page, name, [head, rule, ...rows].join('\n'), [...sources, label + source].join('\n- '));
 }

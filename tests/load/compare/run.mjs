@@ -1,119 +1,138 @@
-// Sawt's live delivery beside servers that do the same job, and beside its own goals:
-//   node tests/load/compare/run.mjs [quick | ROW …] [--rounds N] [--share PART]
-// ./dev bench installs and builds all that this needs. A whole run writes its part of docs/benchmarks.md; any other only prints what it found.
-// All that sawt-load told of each measurement is in build/bench.json.
+// The benchmark, which ./dev bench builds and starts. It gives two answers: the exit status says whether a ballot was lost, a
+// measurement was invalid or the build regressed, and a table lists each target as met or missed. See docs/benchmarks.md.
 
-import { readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { parseArgs } from 'node:util';
 
+import { readArguments, usage } from './arguments.mjs';
+import { referenceBuild, slowedBuild } from './builds.mjs';
+import { headlineCases, serverCases, shortHeadlineCases } from './cases.mjs';
 import { fanOut, run } from './cells.mjs';
-import { goals } from './goals.mjs';
-import { page } from './page.mjs';
-import { watchOthers } from './machine.mjs';
-import { judged, ranked, sizes } from './tables.mjs';
+import {
+  compareBuilds,
+  comparisonTable,
+  countInconclusive,
+  failuresOf,
+  headlineTable,
+  overallProcessorTime,
+} from './comparison.mjs';
+import { failureOf } from './losses.mjs';
+import { conditions, peerVersions, watchOthers } from './machine.mjs';
+import { withPart, withRows } from './page.mjs';
+import { program } from './sawt.mjs';
+import { fanOutTable, goalTable, judged, ranked, short } from './tables.mjs';
+
+const BROADCAST_PHONES = 10_000;
+const SHORT_COMPARISON_S = 170;
+const LONG_COMPARISON_S = 480;
 
 const top = (path) => fileURLToPath(new URL(`../../../${path}`, import.meta.url));
-const usage = `usage: ./dev bench [quick | ROW …] [--rounds N] [--share PART]
-  quick          one round of the goals and of the table for 10,000 phones, for some minutes
-  ROW            goals by number, such as 1 3 6-8
-  --rounds N     how often each measurement is made (3)
-  --share PART   with that part of the phones, such as 0.02: to try the comparison itself`;
+mkdirSync(top('build'), { recursive: true });
 
-function rowsOf(words) {
-  const known = new Set(goals.map(({ row }) => row)),
-    rows = new Set();
-  for (const word of words) {
-    const [, first, last] = word.match(/^(\d+)(?:-(\d+))?$/) ?? [];
-    for (let row = Number(first); row <= Number(last ?? first); row++) if (known.has(row)) rows.add(row);
-    if (!known.has(Number(first)) || !known.has(Number(last ?? first)))
-      throw new Error(`there is no goal ${word}: they have the numbers 1 to ${Math.max(...known)}`);
-  }
-  return rows;
-}
-
-function readArguments() {
-  const { values, positionals } = parseArgs({
-    allowPositionals: true,
-    options: { rounds: { type: 'string' }, share: { type: 'string', default: '1' } },
-  });
-  const quick = positionals[0] === 'quick',
-    rows = rowsOf(quick ? positionals.slice(1) : positionals);
-  const rounds = Number(values.rounds ?? (quick ? 1 : 3)),
-    share = Number(values.share);
-  if (!(Number.isInteger(rounds) && rounds >= 1 && rounds <= 100))
-    throw new Error('--rounds is a whole number from 1 to 100');
-  if (!(share > 0 && share <= 1)) throw new Error('--share is above 0 and at most 1');
-  const whole = !quick && rows.size === 0;
-  return {
-    rounds,
-    share,
-    whole,
-    goals: goals.filter(({ row }) => rows.size === 0 || rows.has(row)),
-    sizes: whole ? sizes : quick && rows.size === 0 ? sizes.slice(0, 1) : [],
-  };
-}
-
-let asked;
+let asked, builds;
 try {
   asked = readArguments();
+  if (asked.compares)
+    builds = { own: asked.slowdown ? slowedBuild(program) : { program }, reference: referenceBuild(asked.reference) };
 } catch (error) {
   console.error(`bench: ${error.message}\n${usage}`);
   process.exit(2);
 }
 
-const cells = new Map(); // by id, so that what two tables need is measured once
-for (const [phones, bytes] of asked.sizes)
-  for (const id of ranked) cells.set(fanOut(id, phones, bytes).id, fanOut(id, phones, bytes));
-for (const goal of asked.goals) for (const one of goal.cells) cells.set(one.id, one);
+const { parts, share } = asked,
+  othersSince = watchOthers(),
+  failures = [],
+  summary = [],
+  raw_figures = {};
 
-const othersSince = watchOthers();
-const rounds = [];
-let failed = 0;
-for (let round = 1; round <= asked.rounds; round++) {
-  const figures = new Map();
-  let at = 0;
-  for (const [id, one] of cells) {
-    try {
-      const found = await run(one, asked.share);
-      figures.set(id, found);
-      const summary = found.server
-        ? `${found.server.cpu_us_per_frame} us a frame, first to last ${found.fan_out.first_to_last_ms?.p50 ?? '-'} ms`
-        : JSON.stringify(found);
-      console.log(`round ${round}/${asked.rounds}, ${++at}/${cells.size}: ${id}: ${summary}`);
-    } catch (error) {
-      failed += 1;
-      console.error(`round ${round}/${asked.rounds}, ${++at}/${cells.size}: ${error.message}`);
+function save(name, figures) {
+  raw_figures[name] = figures;
+  writeFileSync(top('build/bench.json'), JSON.stringify(raw_figures, null, 1));
+}
+
+function describeRun() {
+  const { others, stolen } = othersSince();
+  return `Measured on ${new Date().toISOString().slice(0, 10)} with ${conditions()}. Other programs used ${short(others + stolen)} cores.`;
+}
+
+/** Trial runs leave the manual alone. @param {(page: string) => string} edit */
+function renewManual(edit) {
+  if (share < 1 || asked.rounds < 3 || asked.slowdown) return;
+  const path = top('docs/benchmarks.md');
+  writeFileSync(path, edit(readFileSync(path, 'utf8')));
+}
+
+async function compareWithReference() {
+  const is_long = parts.has('headline'),
+    votes = is_long ? headlineCases : shortHeadlineCases;
+  const results = await compareBuilds([...votes, ...(parts.has('compare') ? serverCases : [])], {
+    builds,
+    share,
+    rounds: asked.rounds,
+    seconds_max: is_long ? LONG_COMPARISON_S : SHORT_COMPARISON_S,
+    report: console.log,
+  });
+  save('comparison', results);
+  console.log(`\n## Against ${builds.reference.name}\n\n${comparisonTable(results)}\n`);
+  failures.push(...failuresOf(results));
+  summary.push(`${overallProcessorTime(results).text}.`);
+  const inconclusive = countInconclusive(results),
+    headline = results.slice(0, votes.length);
+  if (inconclusive > 0) summary.push(`Inconclusive measures: ${inconclusive}. Use an idle machine, or more --rounds.`);
+  if (is_long && !headline.some(({ error }) => error))
+    renewManual((page) => withPart(page, 'headline', headlineTable(headline), describeRun()));
+}
+
+/** Measures each distinct cell once a round. @param {{id: string}[]} needed @returns {Promise<Map<string, object>[]>} */
+async function measureCells(needed) {
+  const cells = [...new Map(needed.map((one) => [one.id, one])).values()],
+    rounds = [];
+  while (rounds.length < asked.rounds) {
+    const figures = new Map();
+    rounds.push(figures);
+    for (const [at, one] of cells.entries()) {
+      console.log(`round ${rounds.length}/${asked.rounds}, ${at + 1}/${cells.length}: ${one.id}`);
+      try {
+        figures.set(one.id, await run(one, share));
+      } catch (error) {
+        failures.push(failureOf(one.id, error));
+        console.error(failures.at(-1));
+      }
     }
-  }
-  rounds.push(figures);
-  writeFileSync(
-    top('build/bench.json'),
-    JSON.stringify(
+    save(
+      'rounds',
       rounds.map((each) => Object.fromEntries(each)),
-      null,
-      1,
-    ),
-  );
+    );
+  }
+  return rounds;
 }
 
-const text = page({
-  rounds,
-  goals: asked.goals,
-  sizes: asked.sizes,
-  share: asked.share,
-  others: othersSince(),
-  command: `./dev bench ${process.argv.slice(2).join(' ')}`.trim(),
-});
-console.log(`\n${text}`);
-if (asked.whole && asked.share === 1) {
-  const results = top('docs/benchmarks.md');
-  const generated = /(?<=<!-- generated: begin -->\n)[^]*(?=<!-- generated: end -->)/;
-  writeFileSync(
-    results,
-    readFileSync(results, 'utf8').replace(generated, () => `\n${text}\n`),
-  );
+function reportTargets(rounds) {
+  const lines = judged(asked.goals, rounds),
+    table = goalTable(lines),
+    met = lines.filter(({ reached }) => reached).length;
+  console.log(`\n## Targets\n\n${table}\n`);
+  for (const { is_valid, cells } of lines) if (!is_valid) failures.push(`Invalid measurement: ${cells[1]}`);
+  summary.push(`Targets met: ${met} of ${lines.length}.`);
+  renewManual((page) => withRows(page, 'targets', table, describeRun()));
 }
-// With a part of the phones, the goals mean nothing.
-const has_missed = asked.share === 1 && judged(asked.goals, rounds).some(({ fails }) => fails);
-process.exit(failed > 0 || has_missed ? 1 : 0);
+
+function reportServers(rounds) {
+  const table = fanOutTable(rounds, BROADCAST_PHONES);
+  console.log(`\n## Other servers\n\n${table}\n`);
+  renewManual((page) => withPart(page, 'servers', table, `${describeRun()} The servers were ${peerVersions()}.`));
+}
+
+if (asked.compares) await compareWithReference();
+const rounds = await measureCells([
+  ...(parts.has('servers') ? ranked.map((id) => fanOut(id, BROADCAST_PHONES)) : []),
+  ...asked.goals.flatMap(({ cells }) => cells),
+]);
+if (asked.goals.length > 0) reportTargets(rounds);
+if (parts.has('servers')) reportServers(rounds);
+
+if (share < 1) summary.push('Only a share of the phones took part, so the figures mean nothing.');
+const passed = `PASSED: no lost ballot, no invalid measurement${asked.compares ? ', no regression found' : '; regressions were not checked'}.`;
+console.log(`${describeRun()} The run took ${short(othersSince().minutes)} minutes.`);
+console.log([...summary, ...failures, failures.length > 0 ? 'FAILED' : passed].join('\n'));
+process.exit(failures.length > 0 ? 1 : 0);

@@ -23,8 +23,8 @@ export function kept(child) {
 }
 
 /** @returns {{pid: number, child: object, said: () => string, ended: Promise<void>, stop: () => Promise<void>}} */
-export function start(program, words) {
-  const child = kept(spawn(program, words, { stdio: ['ignore', 'pipe', 'pipe'] }));
+export function start(program, words, env = {}) {
+  const child = kept(spawn(program, words, { stdio: ['ignore', 'pipe', 'pipe'], env: { ...process.env, ...env } }));
   let said = '';
   for (const stream of [child.stdout, child.stderr])
     stream.setEncoding('utf8').on('data', (text) => (said = (said + text).slice(-20000)));

@@ -3,12 +3,6 @@
 import { fanOut } from './cells.mjs';
 import { contenders } from './contenders.mjs';
 
-export const sizes = [
-  [10000, 300],
-  [1000, 300],
-  [17000, 300],
-  [10000, 1500],
-];
 export const ranked = Object.keys(contenders).filter((id) => id !== 'hall'); // that one only takes part in goals
 
 /** @param {(number|undefined|null)[]} values */
@@ -31,14 +25,14 @@ export function short(value) {
 }
 
 /** The first `words` columns hold words, which stand left. */
-const table = (head, rows, words = 1) =>
+export const table = (head, rows, words = 1) =>
   [head, head.map((_, i) => (i < words ? '---' : '---:')), ...rows]
     .map((cells) => `| ${cells.join(' | ')} |`)
     .join('\n');
 
 /** @param {Map<string, object>[]} rounds by the id of a cell, its figures */
-export function fanOutTable(rounds, phones, bytes) {
-  const figures = (id) => rounds.map((round) => round.get(fanOut(id, phones, bytes).id));
+export function fanOutTable(rounds, phones) {
+  const figures = (id) => rounds.map((round) => round.get(fanOut(id, phones).id));
   const yardstick = figures('raw');
   const rows = ranked
     .filter((id) => figures(id).some(Boolean))
@@ -56,16 +50,24 @@ export function fanOutTable(rounds, phones, bytes) {
         each((one) => one.bytes / one.frames),
       ];
     });
-  return `### ${phones.toLocaleString('en')} phones, ${bytes} bytes\n\n${table(['Server', 'CPU µs per delivery', 'x raw', 'First to last phone, ms', 'KB per phone', 'Connections/s', 'Frame bytes'], rows)}`;
+  return table(
+    [
+      'Server',
+      'CPU µs per delivery',
+      'x raw',
+      'First to last phone, ms',
+      'KB per phone',
+      'Connections/s',
+      'Frame bytes',
+    ],
+    rows,
+  );
 }
 
-const bound = ({ most, least, aim, unit, is_target }, which) => {
-  const [required, target] = is_target ? [undefined, most ?? least] : [most ?? least, aim],
-    value = which === 'aim' ? target : required;
-  return value === undefined ? '' : `${most === undefined ? '≥' : '≤'} ${value.toLocaleString('en')} ${unit}`.trim();
-};
+const bound = ({ most, unit }, value) =>
+  `${most === undefined ? '≥' : '≤'} ${value.toLocaleString('en')} ${unit}`.trim();
 
-/** @returns {{row: number, cells: string[], reached: boolean, fails: boolean}[]} */
+/** @returns {{row: number, cells: string[], reached: boolean, is_valid: boolean}[]} */
 export function judged(goals, rounds) {
   return goals.flatMap(({ row, what, cells, measures }) =>
     measures.map((measure) => {
@@ -85,30 +87,27 @@ export function judged(goals, rounds) {
       const reached =
         holds(measure.most ?? measure.least) &&
         values.every((each) => Number.isFinite(each) && each !== null && (measure.most !== 0 || each === 0));
-      const verdict = !reached
-        ? measure.is_target
-          ? 'no'
-          : '**no**'
-        : measure.aim !== undefined && holds(measure.aim)
-          ? 'yes, and the target'
-          : 'yes';
+      const is_valid = !values.includes(null),
+        verdict = !is_valid ? '**invalid**' : reached ? 'met' : '**missed**';
       const text = [
         String(row),
         measure.name ? `${what}: ${measure.name}` : what,
-        bound(measure, 'must'),
-        bound(measure, 'aim'),
+        bound(measure, measure.most ?? measure.least),
         `${short(value)} ${measure.unit} ${beside}`.trim(),
         values.map(short).join(' '),
         verdict,
+        measure.aim === undefined
+          ? ''
+          : `${bound(measure, measure.aim)}: ${reached && holds(measure.aim) ? 'met' : 'missed'}`,
       ];
-      return { row, cells: text, reached, fails: !reached && (!measure.is_target || values.includes(null)) };
+      return { row, cells: text, reached, is_valid };
     }),
   );
 }
 
 export const goalTable = (lines) =>
   table(
-    ['Row', 'Goal', 'Required', 'Target', 'Median', 'Each round', 'Met'],
+    ['Row', 'Measure', 'Target', 'Median', 'Each round', 'Result', 'Stricter target'],
     lines.map(({ cells }) => cells),
     2,
   );

@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { goals } from './goals.mjs';
+import { withRows } from './page.mjs';
 import { judged } from './tables.mjs';
 
 test('a goal is met only if every round measured a possible value', () => {
@@ -21,20 +23,28 @@ test('a goal is met only if every round measured a possible value', () => {
   assert.equal(isMet(0.5, -1, 0.7), false);
 });
 
-test('a missed target fails the run only if it could not be measured', () => {
-  const fails = (value, is_target) =>
-    judged(
-      [
-        {
-          row: 1,
-          what: 'sample',
-          cells: [{ id: 'a' }],
-          measures: [{ unit: 'ms', of: () => value, most: 50, is_target }],
-        },
-      ],
-      [new Map([['a', {}]])],
-    )[0].fails;
-  assert.deepEqual([fails(40, false), fails(60, false), fails(60, true), fails(NaN, true)], [false, true, false, true]);
+test('a missed target and memory that shrinks are valid measurements', () => {
+  const goal = goals.find(({ measures }) => measures[0].name === 'memory growth per stalled phone');
+  const judge = (kb) => {
+    const figures = { server: { own_kb_grown_while_measured: kb }, stalled: { phones: 1 } },
+      [{ reached, is_valid }] = judged([goal], [new Map([[goal.cells[0].id, figures]])]);
+    return { reached, is_valid };
+  };
+  assert.deepEqual(judge(-5), { reached: true, is_valid: true });
+  assert.deepEqual(judge(5), { reached: false, is_valid: true });
+  assert.deepEqual(judge(undefined), { reached: false, is_valid: false });
+});
+
+test('a partial run renews only its own rows of the manual', () => {
+  const table = (...rows) => ['| Row |', '| --- |', ...rows].join('\n'),
+    page = (rows, sources) => `Text\n<!-- t: begin -->\n\n${rows}\n\n${sources}\n\n<!-- t: end -->\n`,
+    old = page(table('| 2 | a |', '| 2 | b |', '| 10 | c |'), '- first\n- Row 2: second'),
+    all = table('| 2 | d |', '| 10 | e |');
+  assert.equal(
+    withRows(old, 't', table('| 2 | d |'), 'third'),
+    page(table('| 2 | d |', '| 10 | c |'), '- first\n- Row 2: third'),
+  );
+  assert.equal(withRows(old, 't', all, 'third'), page(all, '- third'));
 });
 
 test('a ratio is printed with the figure behind it', () => {
@@ -42,7 +52,7 @@ test('a ratio is printed with the figure behind it', () => {
     measures = [{ unit: 'x', of: ([{ ms }]) => ms / 100, absolute, most: 1 }],
     rounds = [40, 90, 50].map((ms) => new Map([['a', { ms }]]));
   assert.equal(
-    judged([{ row: 1, what: 'time', cells: [{ id: 'a' }], measures }], rounds)[0].cells[4],
+    judged([{ row: 1, what: 'time', cells: [{ id: 'a' }], measures }], rounds)[0].cells[3],
     '0.50 x (50.0 ms)',
   );
 });
