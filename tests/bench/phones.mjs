@@ -57,7 +57,7 @@ export async function connectMany(url, hellos) {
 export async function paced(perSecond, seconds, act) {
   const began = performance.now(),
     calls = [];
-  for (let i = 0; i < perSecond * seconds; i++) {
+  for (let i = 0; i < Math.round(perSecond * seconds); i++) {
     const early = began + (i * 1000) / perSecond - performance.now();
     if (early > 0) await sleep(early);
     calls.push(act(i));
