@@ -99,7 +99,7 @@ export class Pages {
     await desk.page.eval((id) => document.querySelector(`[data-act="select"][data-item="${id}"]`).click(), item.id);
     await desk.sees(
       `the console shows ${item.id}`,
-      (where) => document.querySelector(`${where} .live`) !== null,
+      (where) => document.querySelector(`${where} .live:not([aria-busy])`) !== null,
       result,
     );
     await settle(desk.page);

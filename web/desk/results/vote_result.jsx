@@ -62,7 +62,12 @@ export function VoteResult({ item: planned, tools = [] }) {
   const is_cut = (shown && !!result?.untold) || (status !== 'waiting' && !by_tables && tally?.short),
     why_cut = final && tally?.short ? 'whole_coming' : result?.untold ? 'untold' : 'short_tally';
   return (
-    <section class="live stack gap-2" aria-label={t('result')} data-waiting={status === 'waiting' || undefined}>
+    <section
+      class="live stack gap-2"
+      aria-label={t('result')}
+      aria-busy={(status === 'closed' && !tally) || undefined}
+      data-waiting={status === 'waiting' || undefined}
+    >
       <header class="live-head row">
         {((has_options && !is_number) || is_counted) && <h3 class="side-title">{t(heading)}</h3>}
         <ViewSwitches
