@@ -62,8 +62,9 @@ function(add_test)
   set_tests_properties(${test_NAME} PROPERTIES LABELS "${label}")
 
   # CTest starts the costliest first, and has no timings of its own in a clean checkout.
-  set(longest_last documents privacy room sim_recount faults_each_call install nodes_hall log online_tunnel faults_of_a_room transfer
-    faults_bounded_work images net lifecycle nodes_faults counting_recount headers)
+  set(longest_last faults_each_call nodes_hall online_tunnel faults_of_a_room faults_bounded_work net lifecycle install plain_forms
+    sim plan_register_limits plan_register_history transfer counting_recount nodes_faults images room sim_recount privacy log unit
+    documents headers)
   list(FIND longest_last ${test_NAME} rank)
   math(EXPR cost "${rank} + 2")
   set_tests_properties(${test_NAME} PROPERTIES COST ${cost})

@@ -209,7 +209,11 @@ start_lint() {
 }
 
 # ctest_phase PRESET [LABEL]
-ctest_phase() { phase "CTest ${2:-$1}" run_ctest "$1" ${2:+--label-regex "^$2\$"} --output-log "$PWD/$gate_dir/ctest-${2:-$1}.log"; }
+ctest_phase() {
+    local selection=(${2:+--label-regex "^$2\$"})
+    [ "${SAWT_EXTENDED_FOLLOWS:-}" != 1 ] || selection+=(--label-exclude '^extended$')
+    phase "CTest ${2:-$1}" run_ctest "$1" "${selection[@]}" --output-log "$PWD/$gate_dir/ctest-${2:-$1}.log"
+}
 
 # with_workshops SEEDS PRESET LABEL [BROWSER FILE ...]: a whole workshop spends half of its time waiting, so the suites run beside it.
 with_workshops() {
