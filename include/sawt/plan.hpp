@@ -194,6 +194,7 @@ struct funding_status {
     cost_band needed{};               // without an upper bound if a cost has none, or is unknown
     rational unrequested{};           // the least that is needed and has not been requested
     rational committed_to_dropped{};  // in a total, whose `committed` is only that of active projects
+    rational requested_above_need{};  // needed.above = requested - requested_above_need + unrequested
 };
 
 struct plan_totals {

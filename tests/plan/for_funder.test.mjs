@@ -74,3 +74,11 @@ test('the name of a group is translated within a sentence, and later translation
   assert.doesNotMatch(word, /\p{Script=Arabic}/u);
   assert.deepEqual(word.match(/translated after voting began.*/gu), ['translated after voting began: 2.']);
 });
+
+test('a request above one project’s need is stated, so that the totals add up', async (t) => {
+  const day = await sizedDay(t, 2),
+    [{ target }] = JSON.parse(await day.running.read('strategy')).objectives[0].projects;
+  await day.desk.act('plan', { base: 0, set: { [`${target}:funding/1/amount`]: '9500' } });
+  for (const text of [await strategyOf(day), plain(slidesText(await day.file('strategy.pptx?lang=en')))])
+    assert.match(text, /from anyone: 9,?000\. Of the money requested, 500 is above/u);
+});

@@ -116,7 +116,10 @@ std::string unrequested_sentence(const voice& in, const strategy_plan& plan) {
     if (least == 0) return "";
     const cost_band needed = plan.totals.funding.needed;
     const cost_band rest = needed.upto == needed.above ? cost_band{least, least} : cost_band{least, std::nullopt};
-    return in(words::funding_unrequested, still_needed_text(in, rest, plan.money));
+    std::string text = in(words::funding_unrequested, still_needed_text(in, rest, plan.money));
+    if (const rational& above = plan.totals.funding.requested_above_need; above > 0)
+        text += " " + in(words::funding_above_need, money_text(in, above, plan.money));
+    return text;
 }
 
 std::string funding_gap_text(const voice& in, const strategy_plan& plan) {

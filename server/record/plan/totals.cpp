@@ -55,6 +55,7 @@ funding_status funding_of(const plan_project& project) {
         if (cost->upto) status.needed.upto = at_least_zero(*cost->upto - status.committed);
         if (cost->upto) status.surplus = at_least_zero(status.committed - *cost->upto);
     }
+    status.requested_above_need = at_least_zero(status.requested - status.needed.above);
     return status;
 }
 
@@ -67,6 +68,7 @@ funding_status funding_of(const strategy_plan& plan) {
         total.requested += one.requested;
         total.surplus += one.surplus;
         total.unrequested += one.unrequested;
+        total.requested_above_need += one.requested_above_need;
         total.needed = summing::sum(total.needed, one.needed);
     });
     return total;
