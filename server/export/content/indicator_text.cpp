@@ -47,7 +47,12 @@ std::string approved_targets_note(const voice& in, const plan_indicator& of, boo
     return approved_note(in, list(*of.approved), list(of));
 }
 
+bool is_worse_than_baseline(const indicator_assessment& of) {
+    return of.verdict != indicator_verdict::met && of.progress && *of.progress < 0;
+}
+
 bool is_shortfall(const indicator_assessment& of) {
+    if (is_worse_than_baseline(of)) return true;
     return of.is_due ? of.verdict != indicator_verdict::met : of.verdict == indicator_verdict::not_met;
 }
 
@@ -183,6 +188,8 @@ std::string shortfall_text(const voice& in, const plan_indicator& of) {
     texts.push_back(in(words::pair, in(is_revised ? words::target_revised : words::indicator_target), against(of)));
     if (const strategy_cell latest = latest_cell(in, of); of.latest)
         texts.push_back(in(words::pair, in(words::indicator_latest), latest.text + " (" + latest.beneath + ")"));
+    if (is_worse_than_baseline(of.assessment) || (of.approved && is_worse_than_baseline(of.approved->assessment)))
+        texts.emplace_back(in(words::indicator_setback));
     return joined(texts, " · ");
 }
 

@@ -34,7 +34,7 @@ strategy_cell latest_cell(const voice& in, const plan_indicator& of);
 // The verdict and the distance covered. If it was revised, those against the approved target come first.
 strategy_cell assessment_cell(const voice& in, const strategy_plan& plan, const plan_indicator& of);
 
-// Which due target was missed or not measured, with the latest reading; "" if none was.
+// The target and latest reading, if a due target was missed or not measured, or the reading got worse; else "".
 std::string shortfall_text(const voice& in, const plan_indicator& of);
 
 // "at least 80 by 2028 · at least 120 by 2029"
