@@ -166,7 +166,7 @@ strategy_part progress_part(const voice& in, const strategy_plan& plan) {
         {std::pair{project_status::done, plan.totals.done}, {project_status::in_progress, plan.totals.in_progress},
             {project_status::not_started, plan.totals.not_started}, {project_status::dropped, plan.dropped_projects}})
         add_total(to_text(status), project_status_name(in, status), count);
-    add_total("overdue", in(words::report_overdue), plan.totals.overdue);
+    add_total("overdue", in(words::report_overdue_among), plan.totals.overdue);
     return part;
 }
 
