@@ -252,7 +252,7 @@ test('a reading that is worse than the baseline needs attention before its targe
   const { workshop, text } = await open(t),
     set = (key, values) =>
       record(workshop, { changes: changesOf({ subject: 'strategy', indicator: 'w', ...key }, values) });
-  await set({}, { name: 'Polluting mills', kind: 'level', baseline: '18', bound: 'at-most' });
+  await set({}, { name: 'Polluting mills', unit: 'mills', kind: 'level', baseline: '18', bound: 'at-most' });
   await set({ key: '0' }, { target: '4', target_date: '2030' });
   await set({ key: '2027-08' }, { reading: '19' });
   assert.match(await text('progress.docx'), /Goal: Polluting mills\nTarget: .* 19 .*Worse than the baseline/);

@@ -104,6 +104,13 @@ std::string unit_suffix(const std::string& unit) {
     return unit.empty() || is_percentage(unit) ? "" : " " + isolated("(" + unit + ")");
 }
 
+std::string unit_after_name(const plan_indicator& of) {
+    const std::string name = " " + of.name + " ";
+    const bool is_in_name =
+        name.find(" " + of.unit + " ") != std::string::npos || name.find("(" + of.unit + ")") != std::string::npos;
+    return is_in_name ? "" : unit_suffix(of.unit);
+}
+
 std::string bounded_text(const voice& in, target_bound bound, const std::string& figure) {
     constexpr std::array phrases{
         words::funding_at_least, words::target_at_most, words::plan_cost_above, words::target_less_than};
@@ -116,7 +123,7 @@ std::string_view indicator_kind_name(const voice& in, indicator_kind kind) {
 }
 
 strategy_cell indicator_cell(const voice& in, const plan_indicator& of) {
-    const std::string unit = unit_suffix(of.unit);
+    const std::string unit = unit_after_name(of);
     return {unit.empty() ? of.name : isolated(of.name) + unit,
         of.kind == indicator_kind::level ? "" : std::string(indicator_kind_name(in, of.kind))};
 }

@@ -13,6 +13,9 @@ std::string figure_text(const voice& in, std::string_view unit, const rational& 
 // Any other unit, in brackets, so that it need not agree with each number.
 std::string unit_suffix(const std::string& unit);
 
+// The same, or "" if the name already has the unit.
+std::string unit_after_name(const plan_indicator& of);
+
 std::string bounded_text(const voice& in, target_bound bound, const std::string& figure);
 std::string_view indicator_kind_name(const voice& in, indicator_kind kind);
 

@@ -129,7 +129,7 @@ strategy_part attention_part(const voice& in, const strategy_plan& plan) {
     for (const framework_result& result : framework_results(in, plan))
         for (const plan_indicator& one : result.details->indicators)
             if (!result.is_dropped)
-                add(in(words::pair, result.level, isolated(one.name) + unit_suffix(one.unit)), shortfall_text(in, one));
+                add(in(words::pair, result.level, isolated(one.name) + unit_after_name(one)), shortfall_text(in, one));
     return part;
 }
 

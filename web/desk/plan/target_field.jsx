@@ -8,7 +8,7 @@ import { usePlan } from './context.js';
 import { Conflict } from './fields.jsx';
 import { isSamePlace, isSameRow } from './register.js';
 import { changesOf } from './store.js';
-import { readTarget } from './typed_target.js';
+import { readAsSameUnit, readTarget } from './typed_target.js';
 import { PERCENT, typedNumber } from './typed_value.js';
 import { targetText } from './wording.js';
 
@@ -103,6 +103,9 @@ export function TargetField({ row, target, indicator, hold, hint, onUnit }) {
     enter(words, meaning);
     onBlur();
   }
+  const in_same_unit = draft?.problem
+    ? readAsSameUnit(i18n, shown, register, { units: [unit], is_baseline: !target })
+    : undefined;
   const understood = value
     ? t('strategy_understood', { meaning: describe({ value, words }, bound || (draft ? '' : indicator?.bound)) })
     : words && t('strategy_understood_words');
@@ -119,6 +122,11 @@ export function TargetField({ row, target, indicator, hold, hint, onUnit }) {
       {draft?.problem && (
         <ButtonRow
           list={[
+            !!in_same_unit && {
+              act: 'same-unit',
+              label: t('strategy_same_unit', { unit }),
+              run: () => enter(shown, in_same_unit),
+            },
             {
               act: 'keep-as-words',
               label: t('strategy_keep_words'),

@@ -76,3 +76,15 @@ export function readTarget(i18n, typed, register, { units, has_figures, is_basel
   const is_phrase = /\p{L}{2}/u.test(lead_in) && unitNamedIn(lead_in) !== lead_in.trim();
   return is_phrase || 'value' in refusal ? as_words : refusal;
 }
+
+/**
+ * What a refused text means if its unit is another form of the indicator's, such as a plural. Only the user can tell.
+ * @param {I18n} i18n @param {string} typed @param {Parameters<typeof readTyped>[3]} register @param {Context} context
+ * @returns {Meaning | undefined}
+ */
+export function readAsSameUnit(i18n, typed, register, context) {
+  const meaning = readTarget(i18n, typed, register, { ...context, units: [] });
+  if ('problem' in meaning) return undefined;
+  const { unit, ...figure } = meaning;
+  return [unit, context.units[0]].every((one) => one && !PERCENT.test(one)) ? figure : undefined;
+}

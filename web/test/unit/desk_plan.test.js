@@ -4,7 +4,7 @@ import { test } from 'node:test';
 
 import { SCHEMA_FILE, TYPES_FILE, registerTypes } from '../../build/register_types.mjs';
 import { printedTexts, textIn } from '../../desk/plan/register.js';
-import { readTarget } from '../../desk/plan/typed_target.js';
+import { readAsSameUnit, readTarget } from '../../desk/plan/typed_target.js';
 import { readTyped, typedNumber } from '../../desk/plan/typed_value.js';
 
 const REGISTER = { money: 'EUR', limits: { sentence: 400, paragraph: 1300 } };
@@ -96,4 +96,12 @@ test('a deadline is a month or a day that exists', () => {
   const read = (typed) => readTyped(reader(), 'deadline', typed, REGISTER).value;
   assert.deepEqual(['6/2028', '30.6.2028', '3 June 2028'].map(read), ['2028-06', '2028-06-30', '2028-06-03']);
   assert.deepEqual(['2028', '31/6/2028', '13/2028', 'soon'].filter(read), []);
+});
+
+test('another form of the unit can be taken as the same unit, but a percentage cannot', () => {
+  const same = (typed, unit) => readAsSameUnit(reader('ar'), typed, REGISTER, { units: [unit] });
+  assert.deepEqual(same('300 طن', 'طنًا'), { value: '300', words: '' });
+  assert.deepEqual(same('< 4 معاصر', 'معصرة'), { value: '4', words: '', bound: 'less-than' });
+  assert.equal(same('30%', 'طن'), undefined);
+  assert.equal(same('30 طن', '%'), undefined);
 });
