@@ -282,6 +282,7 @@ struct plan_period {
     std::string narrative{};
     std::optional<issued_report> issued{}, previous{};
     std::vector<plan_difference> corrections{};  // made after `previous` was issued, to what it reported
+    std::vector<issued_report> withdrawn{};      // by then, and not yet covered by `previous`
 };
 
 struct strategy_plan {

@@ -26,15 +26,20 @@ std::string withdrawal_text(const voice& in, const plan_issue& of) {
     return of.withdrawn->reason.empty() ? when : in(words::pair, when, isolated(in.translation(of.withdrawn->reason)));
 }
 
-plan_edition report_edition(const voice& in, const strategy_plan& plan, const std::optional<issued_report>& issued) {
+plan_edition report_edition(const voice& in, const strategy_plan& plan, const plan_period& period) {
+    const std::optional<issued_report>& issued = period.issued;
     const std::string name(in(words::progress_report)),
         basis = plan.version ? in(words::pair, in(words::edition_against), approval_line(in, *plan.version))
                              : std::string(in(words::edition_unapproved));
     if (!issued) return {name, {basis}, std::string(in(words::edition_draft))};
     const std::string when = in(words::edition_issued, issue_day(in, *issued, issued->recorded_at));
-    return {name + " " + issue_number(in, *issued),
-        {when + " · " + log_position_text(in, *issued), basis, std::string(in(words::edition_translations))},
-        withdrawal_text(in, *issued)};
+    std::vector<std::string> lines{when + " · " + log_position_text(in, *issued)};
+    for (const issued_report& one : period.withdrawn)
+        if (one.withdrawn && one.from <= issued->to && one.to >= issued->from)
+            lines.push_back(in(words::edition_replaces, issue_number(in, one), issue_day(in, one, one.withdrawn->at)));
+    lines.push_back(basis);
+    lines.emplace_back(in(words::edition_translations));
+    return {name + " " + issue_number(in, *issued), std::move(lines), withdrawal_text(in, *issued)};
 }
 
 }  // namespace
@@ -57,7 +62,7 @@ plan_edition review_edition(const voice& in, const reviewed_plan& of) {
 
 plan_edition edition_of(const voice& in, const strategy_record& told) {
     const strategy_plan& plan = told.plan;
-    if (plan.period && !plan.is_version) return report_edition(in, plan, plan.period->issued);
+    if (plan.period && !plan.is_version) return report_edition(in, plan, *plan.period);
     if (!plan.version) {
         if (!told.omits_progress) return {};
         return {"", {std::string(in(words::edition_unapproved)) + " " + std::string(in(words::edition_no_progress))}};

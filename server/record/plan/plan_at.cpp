@@ -257,6 +257,9 @@ private:
             if (!one.is_valid_at(at.entry) || one.entry >= issued_before || one.to > at.day) continue;
             if (!made.previous || one.to >= made.previous->to) made.previous = one;
         }
+        for (const issued_report& one : all_.reports)
+            if (one.withdrawn && one.withdrawn->entry <= at.entry && (!made.previous || one.to > made.previous->to))
+                made.withdrawn.push_back(one);
         if (!made.previous) return made;
         const issued_report& previous = *made.previous;
         made.from = previous.to == at.day ? previous.from : day_at(start_of_day(previous.to, 0) + day_seconds, 0);
