@@ -216,8 +216,11 @@ TEST_CASE("more that tie than there are places, and fewer options than places") 
         "For 2 places there are 3 options, since some tie: “Laboratory” (2 votes), “Brand” (1 vote) and “Export” (1 vote).");
     CHECK(in(more.tie, "en") ==
         "“Brand” and “Export” tie for the last place. Each has 1 vote. No tie-break rule was set, so participants still need to decide.");
-    const auto fewer = hall(R"({"method":"plurality","params":{"seats":9}})").cast(vote_for("lab"), 2).explained();
-    CHECK(in(fewer.decided, "en").starts_with("For 9 places there are only 4 options: “Laboratory” (2 votes),"));
+    const auto fewer =
+        hall(R"({"method":"plurality","params":{"seats":9}})").cast(vote_for("lab"), 2).swayed({}).explained();
+    CHECK(in(fewer.decided, "en").starts_with("The 4 places go to"));
+    CHECK(in(fewer.how, "en").ends_with("Available: 4 places."));
+    CHECK(in(fewer.robust, "en").empty());
 }
 
 TEST_CASE("a majority is told as what it is") {

@@ -10,7 +10,13 @@ namespace {
 // Above this many places the first and the last say more than a list.
 constexpr std::size_t places_listed_max = 3;
 
-argument places_of(const facts& f) { return {"seats", rational(f.seats())}; }
+// A ballot with fewer options than seats cannot fill them all.
+std::size_t fillable_places(const facts& f) {
+    const std::size_t listed = f.what().option_ids.size();
+    return listed == 0 ? f.seats() : std::min(f.seats(), listed);
+}
+
+argument places_of(const facts& f) { return {"seats", rational(fillable_places(f))}; }
 
 // Tens of thousands of words can be tied, so sentences are made only for the members that a list can name.
 template <class Describe>
@@ -27,7 +33,7 @@ void tell_several(const facts& f, telling& t, const place_words& words) {
     const argument chosen{"n", rational(winners.size())};
     if (winners.size() > f.seats()) {
         t.decided.push_back({say::seats_more, {places_of(f), chosen, list}});
-    } else if (winners.size() < f.seats()) {
+    } else if (winners.size() < fillable_places(f)) {
         t.decided.push_back({say::seats_fewer, {places_of(f), chosen, list}});
     } else if (winners.size() > places_listed_max && words.has_scores && f.score(winners.front()) &&
         f.score(winners.back())) {
@@ -72,14 +78,14 @@ std::optional<place_boundary> boundary_of(const facts& f) {
 }
 
 void tell_places_rule(const facts& f, telling& t) {
-    if (f.seats() > 1) t.how.push_back({say::places, {places_of(f)}});
+    if (fillable_places(f) > 1) t.how.push_back({say::places, {places_of(f)}});
 }
 
 void tell_places(const facts& f, telling& t, const place_words& words) {
     const auto& winners = f.total().winners;
     if (winners.empty()) {
         t.decided.push_back({say::nobody});
-    } else if (f.seats() > 1) {
+    } else if (fillable_places(f) > 1) {
         tell_several(f, t, words);
     } else if (winners.size() == 1) {
         t.decided.push_back(words.first(winners.front()));

@@ -75,6 +75,9 @@ argument places_filled(const facts& f) {
     return {"n", rational(std::max<std::size_t>(1, filled))};
 }
 
+// Every option had a place, so an unchanged result says nothing about the groups.
+bool has_place_for_all(const facts& f) { return f.options() <= f.seats() && f.total().winners.size() == f.options(); }
+
 void tell_equal_voices(const facts& f, telling& t) {
     const auto& others = f.result().with_equal_voices;
     if (!others) return;
@@ -85,7 +88,7 @@ void tell_equal_voices(const facts& f, telling& t) {
         t.equal.push_back({as_set ? say::equal_other_as_set : say::equal_other, {{"names", names_of(f, *others)}}});
     else if (as_set)
         t.equal.push_back({say::equal_as_set, {}});
-    else
+    else if (!has_place_for_all(f))
         t.equal.push_back({say::equal, {places_filled(f)}, "first_places"});
 }
 
@@ -120,7 +123,7 @@ void tell_groups(const facts& f, telling& t) {
     if (swayed_by->empty()) {
         if (as_set)
             t.robust.push_back({say::outlives_as_set, {}});
-        else
+        else if (!has_place_for_all(f))
             t.robust.push_back({say::outlives, {n}, "first_places"});
         return;
     }
