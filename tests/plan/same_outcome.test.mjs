@@ -137,7 +137,7 @@ test('with equal weights, as many options come first as there are places, or the
     return (await documentsOf(day)).report;
   };
   assert.match(await reportOf('ab', 'a', 'ac'), /these would come first: “?Option a”? and “?Option c”?\./u);
-  assert.match(await reportOf('ab', 'ab', 'ac'), /these would come first, with a tie for the last place/u);
+  assert.match(await reportOf('ab', 'ab', 'ac'), /these would come first, with a tie among them/u);
 });
 
 test('a vote that was reopened or repeated says so wherever its result is', async (t) => {
