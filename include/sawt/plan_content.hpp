@@ -37,7 +37,8 @@ struct funding_source {
     std::string id;
     std::string name{};
     rational amount{};
-    bool is_committed = false;  // otherwise requested
+    bool is_committed = false;   // otherwise requested
+    std::string committed_on{};  // the day from which reports count it as committed
 };
 
 // Of the vision, an objective or a project.

@@ -51,7 +51,7 @@ private:
     std::string content_digest(json content) const {
         prune(content,
             {"readings", "latest", "assessment", "in_version", "approved", "status", "overdue", "spent", "overspent",
-                "updates", "concerns", "published"});
+                "updates", "concerns", "published", "committed_on"});
         planning::for_each_project(
             plan_, [&](const plan_project& one) { content["active"].push_back(one.is_active()); });
         content.update(
@@ -120,7 +120,8 @@ private:
     }
 
     static json view(const funding_source& one) {
-        return {{"id", one.id}, {"name", one.name}, {"amount", view(one.amount)}, {"committed", one.is_committed}};
+        return {{"id", one.id}, {"name", one.name}, {"amount", view(one.amount)}, {"committed", one.is_committed},
+            {"committed_on", unless_empty(one.committed_on)}};
     }
 
     json view(const funding_status& one) const {

@@ -220,6 +220,7 @@ inEachEngine('the Plan mode', (place) => {
     await desk.fills('[data-field="funding-from"]', '2025-06-01');
     await desk.click('[data-act="funding-date-save"]');
     await seesCount(desk, '[data-form="funding-date"]', 0);
+    assert.equal((await projectIn('')).sources[0].committed_on, '2025-06-01');
     await addsProject(desk, { objective: '1', title: 'Sample fair', reason: 'A donor offered it' });
 
     await opensSection(desk, 'progress');

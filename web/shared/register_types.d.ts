@@ -150,6 +150,7 @@ export type Source = {
   name: string;
   amount: Decimal;
   committed: boolean;
+  committed_on?: Day;
 };
 
 // prettier-ignore

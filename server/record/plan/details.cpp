@@ -122,6 +122,19 @@ void set_records(plan_indicator& indicator, std::vector<indicator_record> record
     indicator.latest = latest == nullptr ? std::nullopt : std::optional(*latest);
 }
 
+// The earliest day among the changes since the funding was last only requested; "" if it is not committed.
+std::string commitment_day(const register_row& row, const register_reader& at) {
+    std::string day;
+    for (const plan_change& one : changes_of(row, property::committed)) {
+        if (!at.applies(*one.source)) continue;
+        if (value_text(one.value) != "on")
+            day.clear();
+        else if (day.empty() || at.day_of(*one.source) < day)
+            day = at.day_of(*one.source);
+    }
+    return day;
+}
+
 plan_details read_details(const register_subject& subject, const register_reader& at, const detail_options& options) {
     plan_details details{at.text(subject.own, property::description), at.text(subject.own, property::risks),
         at.text(subject.own, property::start)};
@@ -136,8 +149,8 @@ plan_details read_details(const register_subject& subject, const register_reader
     for (const auto& [id, row] : subject.funding) {
         const rational amount = at.get<rational>(row, property::amount).value_or(0);
         if (amount == 0 || at.is_on(row, property::removed)) continue;
-        details.funding.push_back(
-            {id, before_later_clearing(row, at).text(row, property::name), amount, at.is_on(row, property::committed)});
+        details.funding.push_back({id, before_later_clearing(row, at).text(row, property::name), amount,
+            at.is_on(row, property::committed), commitment_day(row, at)});
     }
     return details;
 }

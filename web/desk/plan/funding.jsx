@@ -34,11 +34,10 @@ export function FundingSummary({ of: { cost, approved_cost, funding } }) {
   );
 }
 
-/** Funding counts from the day on which it is typed, unless it is dated here. @param {{row: import('./register.js').Row}} props */
-function Backdate({ row }) {
+/** Funding counts from the day on which it is typed, unless it is dated here. @param {{row: import('./register.js').Row, saved?: string}} props */
+function Backdate({ row, saved = '' }) {
   const { t, i18n, store } = usePlan(),
-    [from, setFrom] = useState(/** @type {string | null} */ (null)),
-    [saved, setSaved] = useState('');
+    [from, setFrom] = useState(/** @type {string | null} */ (null));
   if (from === null)
     return (
       <div class="row">
@@ -53,7 +52,6 @@ function Backdate({ row }) {
       from,
       changes: fields.map((field) => ({ ...row, field, value: store.savedAt({ ...row, field }) })),
     });
-    setSaved(from);
     setFrom(null);
   };
   return (
@@ -90,7 +88,9 @@ export function Funding({ project }) {
                 ]}
               />
             </div>
-            {store.valueAt({ ...row, field: 'committed' }) === 'on' && <Backdate row={row} />}
+            {store.valueAt({ ...row, field: 'committed' }) === 'on' && (
+              <Backdate row={row} saved={project.sources.find(({ id }) => id === row.funding)?.committed_on} />
+            )}
           </>
         )}
       </Rows>

@@ -86,5 +86,6 @@ export function missingFromReport(today, dated) {
     updates: today.filter(
       (one) => earlier(one) && (one.status !== earlier(one)?.status || one.spent !== earlier(one)?.spent),
     ),
+    funding: today.filter((one) => earlier(one) && one.funding.committed !== earlier(one)?.funding.committed),
   };
 }

@@ -3,12 +3,22 @@ import { test } from 'node:test';
 
 import { missingFromReport } from '../../desk/plan/period.js';
 
-test('a report names the later projects and updates that it leaves out', () => {
-  const dated = ['same', 'done', 'paid'].map((id) => ({ id, status: 'in-progress', spent: '5' })),
+test('a report names the later projects, updates and commitments that it leaves out', () => {
+  const dated = ['same', 'done', 'paid', 'funded'].map((id) => ({
+      id,
+      status: 'in-progress',
+      spent: '5',
+      funding: { committed: '0' },
+    })),
     updates = [
       { ...dated[1], status: 'done' },
       { ...dated[2], spent: '9' },
     ],
+    funding = [{ ...dated[3], funding: { committed: '25000' } }],
     projects = [{ id: 'new', status: 'not-started' }];
-  assert.deepEqual(missingFromReport([dated[0], ...updates, ...projects], dated), { projects, updates });
+  assert.deepEqual(missingFromReport([dated[0], ...updates, ...funding, ...projects], dated), {
+    projects,
+    updates,
+    funding,
+  });
 });
