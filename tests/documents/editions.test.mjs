@@ -101,7 +101,7 @@ test('a draft and a withdrawn document say so', async (t) => {
   for (const number of [1, 2, 4]) assert.doesNotMatch(await text(`progress.docx?report=${number}`), /Replaces/);
   await record(workshop, { withdraw: { version: 2 }, reason: 'No quorum' });
   assert.match(await text('strategy.docx?version=2'), /Withdrawn on 1 September 2027: No quorum/);
-  assert.match(await text('strategy.docx'), /Version 1 with later changes/);
+  assert.match(await text('strategy.docx'), /Version 1 with later changes · As of 1 September 2027/);
 });
 
 test('a due target in words needs attention until somebody says whether it was reached', async (t) => {

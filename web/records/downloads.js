@@ -77,8 +77,8 @@ export function createDownloads({ code, key, i18n }) {
     load: request,
     /**
      * @param {Format} format @param {import('../shared/store.js').State} state @param {Report} [report]
-     * @param {{as_adopted?: boolean, is_approved?: boolean, has_annex?: boolean, lang?: string, onHiddenTexts?: (count: number) => void}} [choices]
-     *   the plan's first version if it is approved, or else the plan without progress;
+     * @param {{version?: number, as_adopted?: boolean, is_approved?: boolean, has_annex?: boolean, lang?: string, onHiddenTexts?: (count: number) => void}} [choices]
+     *   the number of an approved version; the plan's first version if it is approved, or else the plan without progress;
      *   the report with its audit annex; a listener for the number of hidden texts in the file
      * @returns {Promise<string>} what went wrong, or nothing
      */
@@ -87,6 +87,7 @@ export function createDownloads({ code, key, i18n }) {
       state,
       report,
       {
+        version,
         as_adopted = false,
         is_approved = false,
         has_annex = true,
@@ -98,7 +99,10 @@ export function createDownloads({ code, key, i18n }) {
         omits_progress = as_adopted && ['report', 'pdf', 'plan', 'strategy-slides'].includes(format),
         omits_annex = !has_annex && ['report', 'pdf'].includes(format);
       const got = await request(
-        addressIn(lang) + (omits_progress ? '&as=adopted' : '') + (omits_annex ? '&annex=0' : ''),
+        addressIn(lang) +
+          (version ? `&version=${version}` : '') +
+          (omits_progress ? '&as=adopted' : '') +
+          (omits_annex ? '&annex=0' : ''),
         report,
         onHiddenTexts,
       );
@@ -106,6 +110,7 @@ export function createDownloads({ code, key, i18n }) {
       const name = fileNameOf(
         i18n.pick(state.workshop?.title).text,
         i18n.t(fileKeyOf(FILES[format].name ?? format, state)),
+        !!version && `v${version}`,
         omits_progress && i18n.t(is_approved ? 'file_name_adopted' : 'file_name_no_progress'),
         itemsInOrder(state).some(({ status }) => status === 'open') && i18n.t('file_name_open'),
         new URLSearchParams(addressIn(lang).split('?')[1]).has('lang') && languageOf(state, lang),

@@ -77,7 +77,8 @@ plan_edition edition_of(const voice& in, const strategy_record& told) {
     // Texts and funding change without a revision, so the current plan never claims to be the version itself.
     const std::string label =
         in(plan.revisions.empty() ? words::edition_based : words::edition_changed, issue_number(in, version));
-    return {label, {label, approval_line(in, version)}};
+    const std::string day = plan.today.empty() ? "" : " · " + in(words::report_as_of, due_text(in, plan.today));
+    return {label, {label + day, approval_line(in, version)}};
 }
 
 }  // namespace sawt::exporting

@@ -3,6 +3,7 @@
 import { createDownloads } from '../../records/downloads.js';
 import { hasStrategy } from '../../shared/purpose.js';
 import { planStoreOf } from './context.js';
+import { unchangedVersion } from './register.js';
 
 const KEY = 'download';
 
@@ -15,12 +16,14 @@ export function consoleDownloads(desk) {
   return {
     ...downloads,
     async save(format, state, report, choices) {
-      if (format !== 'plan' || !hasStrategy(state)) return downloads.save(format, state, report, choices);
+      if (!['plan', 'strategy-slides'].includes(format) || !hasStrategy(state))
+        return downloads.save(format, state, report, choices);
       const store = planStoreOf(desk);
       await store.flush();
       const plan = store.register(),
-        problem = await downloads.save(format, state, report, choices);
-      if (plan && !problem && !(choices?.as_adopted && plan.version))
+        version = choices?.as_adopted ? undefined : await unchangedVersion(store),
+        problem = await downloads.save(format, state, report, { ...choices, version });
+      if (format === 'plan' && plan && !problem && !(choices?.as_adopted && plan.version))
         store.storage.set(KEY, { entry: plan.plan_entry, content: plan.content, day: plan.today });
       return problem;
     },

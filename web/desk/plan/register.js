@@ -82,3 +82,16 @@ export function printedTexts({ fields, detached, revisions, versions, reports, d
   const paragraphs = texts.flatMap((text) => text?.split('\n') ?? []);
   return [...new Set(paragraphs.map((line) => line.replace(/^ *(?:[-*•] +)?/u, '')).filter(Boolean))];
 }
+
+/**
+ * The number of the approved version, if the plan has had no edit and no progress since.
+ * @param {Pick<import('./store.js').PlanStore, 'register' | 'read'>} store
+ */
+export async function unchangedVersion(store) {
+  const plan = store.register(),
+    version = plan?.version;
+  if (!plan || !version || plan.fields.some(({ entry }) => entry > version.entry)) return undefined;
+  // After a failure, the download itself reports the problem, or its cover says that it is the current plan.
+  const approved = await store.read(`version=${version.number}`).catch(() => undefined);
+  return approved?.content === plan.content ? version.number : undefined;
+}

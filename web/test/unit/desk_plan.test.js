@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 
 import { SCHEMA_FILE, TYPES_FILE, registerTypes } from '../../build/register_types.mjs';
-import { printedTexts, textIn } from '../../desk/plan/register.js';
+import { printedTexts, textIn, unchangedVersion } from '../../desk/plan/register.js';
 import { readAsSameUnit, readTarget } from '../../desk/plan/typed_target.js';
 import { readTyped, typedNumber } from '../../desk/plan/typed_value.js';
 
@@ -104,4 +104,12 @@ test('another form of the unit can be taken as the same unit, but a percentage c
   assert.deepEqual(same('< 4 معاصر', 'معصرة'), { value: '4', words: '', bound: 'less-than' });
   assert.equal(same('30%', 'طن'), undefined);
   assert.equal(same('30 طن', '%'), undefined);
+});
+
+test('the main download is the approved version until the plan or its progress changes', async () => {
+  const plan = { version: { number: 2, entry: 9 }, content: 'same', fields: [{ entry: 9 }] },
+    after = (change) => unchangedVersion({ register: () => ({ ...plan, ...change }), read: async () => plan });
+  assert.equal(await after({}), 2);
+  for (const change of [{ content: 'other' }, { fields: [{ entry: 10 }] }, { version: undefined }])
+    assert.equal(await after(change), undefined);
 });
