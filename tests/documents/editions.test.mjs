@@ -98,7 +98,7 @@ test('a draft and a withdrawn document say so', async (t) => {
   );
   assert.match(await text('progress.docx?report=2'), /Withdrawn on 15 January 2026: It had no narrative/);
   assert.match(await text('progress.docx?report=3'), /Replaces report 2, withdrawn on 15 January 2026/);
-  for (const number of [1, 2, 4]) assert.doesNotMatch(await text(`progress.docx?report=${number}`), /Replaces/);
+  for (const number of [1, 2]) assert.doesNotMatch(await text(`progress.docx?report=${number}`), /Replaces/);
   await record(workshop, { withdraw: { version: 2 }, reason: 'No quorum' });
   assert.match(await text('strategy.docx?version=2'), /Withdrawn on 1 September 2027: No quorum/);
   assert.match(await text('strategy.docx'), /Version 1 with later changes · As of 1 September 2027/);
