@@ -126,11 +126,10 @@ const blackout = createBlackout(),
   tellDesk = createTeller();
 const askDesk = code && !is_picture ? createRemote(code) : async () => null;
 
-const pace = paced({
-  now: () => performance.now(),
-  setTimeout: (run, ms) => setTimeout(run, ms),
-  afterNextFrame,
-});
+const pace = paced(
+  { now: () => performance.now(), setTimeout: (run, ms) => setTimeout(run, ms), afterNextFrame },
+  is_picture,
+);
 const store = createStore(show, is_preview ? undefined : pace.soon);
 
 const loadMessages = createCatalogueLoader('stage', (book) => {

@@ -1,6 +1,6 @@
 // What is written at the end of a bar: the number, notes, a tick for an adopted option and a tag for a tie.
 
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 
 import { toNumber } from '../../shared/numbers.js';
 import { useProjector } from '../context.js';
@@ -52,7 +52,8 @@ export function layoutParts(parts, size, measure) {
       has_shape = part.kind === 'tag' || (part.kind === 'move' && !!part.value),
       width = measure(part.text, own, weight) + (has_shape ? own : part.kind === 'tick' ? own * 1.3 : 0);
     end += width + gap;
-    return { ...part, size: own, weight, width, x: end - width - gap };
+    // This runs for every row of every drawing, and spreading `part` is much slower.
+    return { kind: part.kind, text: part.text, value: part.value, size: own, weight, width, x: end - width - gap };
   });
   return { placed, width: Math.max(0, end - gap) };
 }
@@ -65,7 +66,7 @@ function useCountUp(value, delay_ms) {
   const { still } = useProjector();
   const [shown, setShown] = useState(still ? null : /** @type {number | null} */ (0));
   const last = useRef({ value: 0, at: -Infinity, delay_ms });
-  useEffect(() => {
+  useLayoutEffect(() => {
     const { value: from, at, delay_ms: delay } = last.current,
       is_busy = performance.now() - at < COUNT_STEPS * COUNT_STEP_MS;
     last.current = { value, at: performance.now(), delay_ms: 0 };

@@ -63,12 +63,12 @@ test('a wall that is opened later has the page that all others have', () => {
 });
 
 /** When a wall draws that always has news. @param {number | number[]} cost_ms of a drawing, or of each @param {number} [act_ms] when an act comes */
-function drawings(cost_ms, act_ms) {
+function drawings(cost_ms, act_ms, shares_thread = false) {
   let now = 0;
   const timers = /** @type {{at: number, run: () => void}[]} */ ([]),
     drawn = /** @type {number[]} */ ([]);
   const after = (/** @type {() => void} */ run, /** @type {number} */ ms) => timers.push({ at: now + ms, run });
-  const pace = paced({ now: () => now, setTimeout: after, afterNextFrame: (run) => run(0) });
+  const pace = paced({ now: () => now, setTimeout: after, afterNextFrame: (run) => run(0) }, shares_thread);
   if (act_ms) after(pace.hurry, act_ms);
   const draw = () => {
     drawn.push(now);
@@ -84,18 +84,24 @@ function drawings(cost_ms, act_ms) {
   return drawn;
 }
 
-test('the wall is drawn at most twenty times a second, the first change at once', () => {
-  assert.deepEqual(drawings(2), [0, 50, 100, 150]);
+test('the wall is drawn at most forty times a second, the first change at once', () => {
+  assert.deepEqual(drawings(2), [0, 25, 50, 75]);
+});
+
+test('the copy of the projector in the console leaves two thirds of the time to the console', () => {
+  assert.deepEqual(drawings(2, undefined, true), [0, 50, 100, 150]);
+  assert.deepEqual(drawings(30, undefined, true), [0, 90, 180, 270]);
 });
 
 test('a weak laptop takes new numbers more seldom, but an act as soon as any other', () => {
-  assert.deepEqual(drawings(30), [0, 90, 180, 270]);
+  assert.deepEqual(drawings(30), [0, 45, 90, 135]);
+  assert.deepEqual(drawings(50), [0, 150, 300, 450]);
   assert.deepEqual(drawings(150), [0, 400, 800, 1200]);
-  assert.deepEqual(drawings(40, 60), [0, 90, 140, 190]);
+  assert.deepEqual(drawings(60, 80), [0, 110, 170, 230]);
 });
 
 test('one slow drawing does not delay the next', () => {
-  assert.deepEqual(drawings([20, 100, 20, 20]), [0, 60, 160, 220]);
+  assert.deepEqual(drawings([20, 100, 20, 20]), [0, 30, 130, 160]);
 });
 
 test('bars stop gliding only while 25 or more votes arrive in a second', () => {
