@@ -110,6 +110,13 @@ gallery() {
     exec node "tests/gallery/$script.mjs" "$@"
 }
 
+pictures() {
+    install_chromium
+    install_missing libreoffice-writer libreoffice-impress poppler-utils
+    SAWT_LIBRARY=${SAWT_LIBRARY:-no} build release sawt
+    exec node tests/pictures/run.mjs "$@"
+}
+
 bench() {
     if [ "${1:-}" = growth ]; then
         SAWT_LIBRARY=${SAWT_LIBRARY:-no} build release sawt generate_workshops

@@ -84,7 +84,7 @@ export default [
   {
     // Functions here are also sent to run inside a page.
     files: [
-      'tests/{browser,gallery}/**/*.mjs',
+      'tests/{browser,gallery,pictures}/**/*.mjs',
       'tests/bench/verify.mjs',
       'tests/load/compare/{projector_drawing,console_editing,bare_chromium}.mjs',
     ],

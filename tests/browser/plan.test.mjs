@@ -276,7 +276,7 @@ inEachEngine(
       const chooses = async () => {
         await desk.page.upload('[data-field="logo"]', [join(top, 'LICENSE')]);
         await desk.sees('that it is no picture', () => document.querySelector('.logo-field > .wrong').textContent);
-        await desk.page.upload('[data-field="logo"]', [join(top, 'docs/images/console.png')]);
+        await desk.page.upload('[data-field="logo"]', [join(top, 'docs/images/console.webp')]);
         await desk.sees('the logo', () => document.querySelector('.logo-list img')?.naturalWidth > 0);
         await desk.tabTo('[data-act="logo-1-remove"]');
         await settle(desk.page);

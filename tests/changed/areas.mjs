@@ -70,7 +70,11 @@ export const AREAS = [
   [['tests/support'], '*', '*'],
   [under('tests/browser', 'run.mjs engines'), '', '*'],
   // These select only the tests that import them.
-  [['web/test', ...under('tests', 'browser bench changed gallery lint package screen_reader windows')], '', ''],
+  [
+    ['web/test', ...under('tests', 'browser bench changed gallery lint package pictures screen_reader windows')],
+    '',
+    '',
+  ],
   [['dev', '.ci', '.github', 'packaging', 'Dockerfile', 'compose.yaml'], '', ''],
   [under('tests', 'gate.sh long_runs.sh macos.sh toolchains.sh windows.sh'), '', ''],
   [under('web', 'eslint.config.js stylelint.config.js tsconfig.json tsconfig.tools.json'), '', ''],

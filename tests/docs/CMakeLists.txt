@@ -4,7 +4,7 @@ if(SAWT_SANITIZE MATCHES thread)
 endif()
 
 find_program(NODE node REQUIRED)
-foreach(name catalogues links coverage examples help question_types schema)
+foreach(name catalogues links coverage examples guides help question_types schema)
   add_test(NAME docs_${name} COMMAND ${NODE} --test --test-reporter=spec ${CMAKE_CURRENT_SOURCE_DIR}/${name}.test.mjs)
   set_tests_properties(docs_${name} PROPERTIES ENVIRONMENT SAWT_PROGRAM=$<TARGET_FILE:sawt> TIMEOUT 120)
 endforeach()

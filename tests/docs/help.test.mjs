@@ -23,7 +23,7 @@ test('every link, heading and image of the help pages is on the server', async (
     }
     assert.ok(!fragment || pages.get(path).includes(`id="${fragment}"`), `${path}#${fragment}, from ${from}`);
   }
-  for (const name of ['editing', 'facilitating.ar', 'exports', 'images/console.ar.png'])
+  for (const name of ['editing', 'facilitating.ar', 'exports', 'images/console.ar.webp'])
     assert.ok(pages.has(`/help/${name}`), name);
   assert.match(pages.get('/help/editing'), /<table>/);
 });

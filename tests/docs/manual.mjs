@@ -1,7 +1,7 @@
 // Reads the manual's Markdown. Paths are relative to the repository root.
 
 import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 
 import { top } from '../support/packages.mjs';
 
@@ -51,3 +51,7 @@ export const exampleAgendas = () =>
   jsonExamples
     .filter(({ kind }) => kind === 'agenda' || kind === 'item')
     .map(({ page, kind, text }) => ({ page, agenda: kind === 'item' ? agendaOf(JSON.parse(text)) : JSON.parse(text) }));
+
+/** The files of the pictures that a page shows. @param {string} page */
+export const picturesIn = (page) =>
+  captures(prose(page), /!\[[^\]]*\]\(([^)]+)\)/g).map((path) => join(dirname(page), path));
