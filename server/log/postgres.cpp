@@ -138,6 +138,23 @@ connection::connection(const server& to, const std::string& name, const std::str
     run(session_settings + schema);
 }
 
+std::string array_of(element_type type, const std::vector<std::string_view>& elements) {
+    std::string bytes;
+    const auto append_int32 = [&bytes](std::size_t value) {
+        for (const unsigned shift : {24U, 16U, 8U, 0U}) bytes += static_cast<char>((value >> shift) & 0xffU);
+    };
+    append_int32(1);  // dimensions
+    append_int32(0);  // no element is null
+    append_int32(static_cast<std::size_t>(type));
+    append_int32(elements.size());
+    append_int32(1);  // the first index
+    for (const std::string_view one : elements) {
+        append_int32(one.size());
+        bytes += one;
+    }
+    return bytes;
+}
+
 rows connection::ask(const char* sql, std::initializer_list<std::string_view> values) {
     const auto [known, is_first] = prepared_.try_emplace(sql, "s" + std::to_string(prepared_.size()));
     if (is_first) answer(PQsendPrepare(link_.get(), known->second.c_str(), sql, 0, nullptr));

@@ -39,6 +39,10 @@ private:
     std::shared_ptr<pg_result> result_;
 };
 
+// A parameter of type text[] or bytea[], in PostgreSQL's binary format.
+enum class element_type : std::uint8_t { bytea = 17, text = 25 };  // their OIDs
+std::string array_of(element_type type, const std::vector<std::string_view>& elements);
+
 // One server, by libpq's own keywords.
 using server = std::map<std::string, std::string>;
 

@@ -48,21 +48,35 @@ boost::system::result<std::vector<placed>> node::append(std::span<const proposal
         for (int row = 0; row < locked.size(); ++row) moved.emplace(locked.bytes(row, 0), read_news(locked, row));
         places.reserve(batch.size());
         for (const proposal& one : batch) places.push_back(put(one, moved.at(one.workshop)));
-        bool has_written = false;
-        for (const auto& [code, one] : moved) {
-            if (one.leaves.empty()) continue;
-            has_written = true;
-            link_->ask(R"(with moved as (update workshop set last = $2::text::bigint where code = $1::text)
-                insert into batch values ($1, $2::text::bigint + 1 - length($3::bytea) / 32, $3, $4::bytea))",
-                {code, std::to_string(one.to.last.number), one.leaves, one.lines});
-        }
-        if (!has_written) link_->ask("select confirm()");  // nothing but repeats, of what may be on one disk alone
+        if (!write_steps(moved))
+            link_->ask("select confirm()");  // nothing but repeats, of what may be on one disk alone
         link_->ask("commit");
         after_commit(std::move(moved));
     });
     if (failed) return failed;
     if (is_unknown) return make_error_code(errc::no_such_file_or_directory);
     return places;
+}
+
+// Uses one statement, however many workshops there are. Returns false if none has a new entry.
+bool node::write_steps(const steps& moved) {
+    std::vector<std::string_view> codes, leaves, lines;
+    std::vector<std::string> lasts;
+    for (const auto& [code, one] : moved) {
+        if (one.leaves.empty()) continue;
+        codes.push_back(code);
+        lasts.push_back(std::to_string(one.to.last.number));
+        leaves.push_back(one.leaves);
+        lines.push_back(one.lines);
+    }
+    if (codes.empty()) return false;
+    link_->ask(R"(with moved as (update workshop set last = ($2::text[])[array_position($1::text[], code)]::bigint
+            where code = any ($1::text[]))
+        insert into batch select code, last::bigint + 1 - length(leaves) / 32, leaves, lines
+        from unnest($1, $2, $3::bytea[], $4::bytea[]) as added (code, last, leaves, lines))",
+        {array_of(element_type::text, codes), array_of(element_type::text, {lasts.begin(), lasts.end()}),
+            array_of(element_type::bytea, leaves), array_of(element_type::bytea, lines)});
+    return true;
 }
 
 placed node::put(const proposal& what, step& into) {

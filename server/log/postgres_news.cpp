@@ -266,11 +266,16 @@ void node::exchange_present() {
     std::map<std::string, std::string> here = present_;
     knows.unlock();
     const bool is_due = clock::now() - said_at_ > std::chrono::seconds(2);
-    for (const auto& [workshop, who] : here)
-        if (is_due || said_[workshop] != who)
-            link_->ask(R"(insert into present values ($1::text, $2::text, $3::text, now())
-                on conflict (workshop, node) do update set who = excluded.who, said = now())",
-                {name_, workshop, who});
+    std::vector<std::string_view> codes, texts;
+    for (const auto& [workshop, who] : here) {
+        if (!is_due && said_[workshop] == who) continue;
+        codes.push_back(workshop);
+        texts.push_back(who);
+    }
+    if (!codes.empty())
+        link_->ask(R"(insert into present select $1::text, *, now() from unnest($2::text[], $3::text[])
+            on conflict (workshop, node) do update set who = excluded.who, said = now())",
+            {name_, array_of(element_type::text, codes), array_of(element_type::text, texts)});
     for (const auto& [workshop, who] : said_)
         if (!here.contains(workshop))
             link_->ask("delete from present where node = $1::text and workshop = $2::text", {name_, workshop});

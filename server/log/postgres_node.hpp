@@ -69,6 +69,7 @@ private:
     void catch_up(bool confirm);
     step read_news(const rows& workshops, int row);
     void need_two_disks(std::string_view standby_names) const;
+    bool write_steps(const steps& moved);
     void after_commit(steps done);
     void forget_deleted(const std::vector<std::string>& workshops);
     void exchange_present();
