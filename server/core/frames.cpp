@@ -1,5 +1,6 @@
 #include "server/core/frames.hpp"
 
+#include "server/core/item_deltas.hpp"
 #include "server/core/project_frames.hpp"
 #include "server/core/refusal_text.hpp"
 #include "server/core/work_reports.hpp"
@@ -164,16 +165,18 @@ std::string common_welcome(
     const visible_workshop& of, const result_finder& results, std::span<const std::string> in, welcome_scope scope) {
     const item_scope items = scope == welcome_scope::with_past_items ? item_scope::all : item_scope::current;
     std::string common = "{";
-    add_json(common, "workshop", in_language(workshop_view(of, items), in).dump());
+    const bool has_budget = scope == welcome_scope::within_budget || scope == welcome_scope::with_item_deltas;
+    nlohmann::json view = in_language(workshop_view(of, items), in);
+    if (scope == welcome_scope::with_item_deltas) omit_repeated_members(view["items"]);
+    add_json(common, "workshop", view.dump());
     std::vector<visible_round> rounds = of.current_rounds(items);
     if (of.reader() == disclosure::audience::assistant) rounds.clear();
-    if (scope == welcome_scope::within_budget) std::ranges::stable_sort(rounds, std::greater{}, &visible_round::opened);
+    if (has_budget) std::ranges::stable_sort(rounds, std::greater{}, &visible_round::opened);
     const disclosure::projector_state stage = of.projector();
     std::string tallies = "[";
     bool is_partial = false;
     for (const visible_round& round : rounds) {
-        const bool is_needed = scope != welcome_scope::within_budget || round.status() == item_status::open ||
-            stage.item == round.item_id();
+        const bool is_needed = !has_budget || round.status() == item_status::open || stage.item == round.item_id();
         if (is_needed || common.size() + tallies.size() < welcome_bytes_budget)
             tallies.append(tallies.size() == 1 ? "" : ",").append(tally_view(round, results));
         else

@@ -45,9 +45,10 @@ struct guest {
 std::string newest_ballot(const visible_voter& of, const std::string& item, const std::string& voter);
 
 enum class welcome_scope : std::uint8_t {
-    current,          // voters get the items that are open or on the projector; other roles get all that they may see
-    with_past_items,  // voters too get all that they may see
-    within_budget,    // as `current`, without the oldest tallies if the welcome would be large
+    current,           // voters get the items that are open or on the projector; other roles get all that they may see
+    with_past_items,   // voters too get all that they may see
+    within_budget,     // as `current`, without the oldest tallies if the welcome would be large
+    with_item_deltas,  // as `within_budget`, and items omit what they share with earlier ones
 };
 
 // What all of a role are welcomed with alike: the workshop and its tallies, as one object. It is the larger part by

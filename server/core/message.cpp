@@ -135,6 +135,7 @@ hello read_hello(const json& from) {
     h.card = maybe_text(from, "card").value_or("");
     h.wants_questions = maybe_flag(from, "questions").value_or(false);
     h.is_paced = maybe_flag(from, "paced").value_or(false);
+    h.wants_item_deltas = maybe_flag(from, "item_deltas").value_or(false);
     h.is_on_demand = maybe_flag(from, "on_demand").value_or(false);
     h.name = maybe_name(from);
     if (from.contains("table") && !from["table"].is_null()) h.table = id_of(from, "table");

@@ -47,7 +47,8 @@ struct hello {
     std::optional<std::string> table;  // where a voter sits
     std::optional<language> lang;
     wishes wants;
-    bool is_compact = true;                // false for a client that expects everything that protocol 1.0 sent
+    bool is_compact = true;  // false for a client that expects everything that protocol 1.0 sent
+    bool wants_item_deltas = false;
     std::optional<screen_size> screen;     // of a stage that the room sees; the desk's picture of it gives none
     bool late = false;                     // came when only the places were left that are kept for who is known
     bool last = false;                     // and of those only the ones for keys

@@ -1,5 +1,6 @@
 #include "server/hall/room_host.hpp"
 
+#include "server/hall/count_schedule.hpp"
 #include "server/hall/room_host_turn.hpp"
 #include "server/hall/session.hpp"
 #include "server/platform/clock.hpp"
@@ -370,9 +371,9 @@ void room_host::count(room::count_key of, std::shared_ptr<const round_votes> vot
                 const std::int64_t began = self->stopwatch_us();
                 auto result = sawt::count(*votes);
                 const std::int64_t took = self->stopwatch_us() - began;
-                self->at_home([of = std::move(of), result = std::move(result), took](room_host& home) {
+                self->at_home([of = std::move(of), result = std::move(result), took](room_host& home) mutable {
                     --home.counts_under_way_;
-                    home.room_.counted(of, result, took);
+                    home.room_.counted(of, std::move(result), took);
                 });
             },
             at_work::aside);
@@ -395,13 +396,24 @@ void room_host::dismiss(room::member_id who, std::string_view reason, core::lang
         .shared = nullptr});
 }
 
+// Among thousands of phones that ask for tallies on demand, only the projector would get more frequent counts, and a
+// few ballots do not move its bars visibly.
+std::chrono::milliseconds room_host::tick_interval() const {
+    constexpr int phones_per_ms = 100;
+    const int while_voting = std::clamp(
+        static_cast<int>(room_.on_demand_voters()) / phones_per_ms, room::room::moved_tick_ms, room::room::tick_ms);
+    return std::max(std::chrono::milliseconds(room_.has_news() ? while_voting : room::room::tick_ms), rest_);
+}
+
 // At its time: at once where the room was at rest, so that the first ballot is seen as soon as it is kept.
 void room_host::keep_ticking() {
     if (stopping_) return;
-    const auto after =
-        std::max(std::chrono::milliseconds(room_.has_news() ? room::room::moved_tick_ms : room::room::tick_ms), rest_);
-    const auto due = std::max(ticked_ + after, std::chrono::steady_clock::now());
-    if (ticking_ && timer_.expiry() <= due) return;
+    static thread_local count_schedule counts_of_this_thread;
+    const auto now = std::chrono::steady_clock::now();
+    const bool needs_slot = room_.has_news() && !count_slot_;
+    if (needs_slot) count_slot_ = counts_of_this_thread.reserve(now, count_cost_);
+    const auto due = std::max({ticked_ + tick_interval(), count_slot_.value_or(now), now});
+    if (ticking_ && !needs_slot && timer_.expiry() <= due) return;
     ticking_ = true;
     timer_.expires_at(due);
     timer_.async_wait([weak = weak_from_this()](const boost::system::error_code& failed) {
@@ -414,7 +426,7 @@ void room_host::keep_ticking() {
 void room_host::tick() {
     ticking_ = false;
     ticked_ = std::chrono::steady_clock::now();
-    figures_.note_tick(ticked_ - timer_.expiry());
+    figures_.note_tick(ticked_ - std::min(ticked_, timer_.expiry()));
     watch_log();
     room_.tick(now_ms());
     watchers_.tick(now_ms());
@@ -424,6 +436,7 @@ void room_host::tick() {
         spdlog::warn(
             "workshop {}: {} new voters joined within {} s; if that is more than are in the room, lock joining (press L in the console)",
             code_, rush->voters, rush->seconds);
+    if (std::exchange(count_slot_, std::nullopt)) count_cost_ = std::chrono::steady_clock::now() - ticked_;
     // Results that take long to work out are worked out less often, and leave the core to the ballots.
     rest_ = std::min(
         std::chrono::duration_cast<std::chrono::milliseconds>(20 * (std::chrono::steady_clock::now() - ticked_)),

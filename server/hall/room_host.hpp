@@ -184,6 +184,7 @@ private:
     void note_look(bool is_fresh);
     void watch_log();
     void note_saving();
+    std::chrono::milliseconds tick_interval() const;
     void keep_ticking();
     void tick();
     void spread_questions();
@@ -214,7 +215,9 @@ private:
     bool ticking_ = false;
     boost::asio::steady_timer timer_;
     std::chrono::steady_clock::time_point ticked_{};
-    std::chrono::milliseconds rest_{0};  // at least, from one tick to the next
+    std::chrono::milliseconds rest_{0};                                // at least, from one tick to the next
+    std::chrono::steady_clock::duration count_cost_{};                 // of the last tick that counted
+    std::optional<std::chrono::steady_clock::time_point> count_slot_;  // reserved for the next one
     std::map<std::uint64_t, std::function<void(std::string)>> visitors_;
     std::uint64_t visits_ = 0;
     room::frame questions_;  // the newest snapshot for voters

@@ -2,6 +2,7 @@
 
 #include "server/room/room_port.hpp"
 
+#include <algorithm>
 #include <limits>
 
 namespace sawt::room {
@@ -44,7 +45,8 @@ std::shared_ptr<const disclosure::shown_result> counts::find(
             if (of.entry != of_.last()) show(of, it, round, of.counted);
             return of.shown;
         }
-        if (of.asked) return of.shown;
+        of.is_postponed = !frozen && !is.closed && !of.as_of.closed && now_ms_ < of.next_count_ms;
+        if (of.asked || of.is_postponed) return of.shown;
         of.asked = std::move(is);
         of.late_asked = of.late.ballots();
         out_.count(key, frozen ? of_.frozen() : of_.votes_of(it, round));
@@ -121,8 +123,14 @@ std::vector<count_key> counts::steps_due(std::int64_t now_ms) {
     for (auto& [key, of] : known_) {
         of.late_step_ms = std::min(of.late_step_ms, now_ms + latecomers::step_ms);  // the clock may have been set back
         if (now_ms >= of.late_step_ms && std::exchange(of.step_waits, false)) due.push_back(key);
+        of.next_count_ms = std::min(of.next_count_ms, now_ms + pause_ms_max);
+        if (now_ms >= of.next_count_ms && std::exchange(of.is_postponed, false)) due.push_back(key);
     }
     return due;
+}
+
+bool counts::has_postponed_count() const {
+    return std::ranges::any_of(known_, [](const auto& one) { return one.second.is_postponed; });
 }
 
 std::shared_ptr<const disclosure::shown_result> counts::find_told(
@@ -195,7 +203,7 @@ void counts::forget(const std::string& item) {
     }
 }
 
-bool counts::take(const count_key& key, const round_result& result, std::int64_t took_us) {
+bool counts::take(const count_key& key, round_result result, std::int64_t took_us) {
     known& of = known_[key];
     const item_state* it = of_.find(key.item);
     const vote_round* const round = it == nullptr ? nullptr : it->round(key.round);
@@ -209,10 +217,12 @@ bool counts::take(const count_key& key, const round_result& result, std::int64_t
     }
     const moment counted = std::exchange(of.asked, std::nullopt).value_or(moment{}), is = now(*round, key.frozen);
     of.slow = took_us > slow_us / 2;  // not to and fro at the limit
+    if (const std::int64_t terms = std::ssize(result.total.terms); terms > unpaused_terms_max)
+        of.next_count_ms = now_ms_ + std::min(terms / terms_per_pause_ms, pause_ms_max);
     // Someone who could not wait may have counted what came meanwhile: that is newer.
     // And no verdict is drawn from ballots that were copied before the close.
     if ((of.shown == nullptr || of.as_of != is) && (counted.closed || !is.closed)) {
-        show(of, *it, *round, std::make_shared<const round_result>(result));
+        show(of, *it, *round, std::make_shared<const round_result>(std::move(result)));
         of.as_of = counted;
         of.late_shown = of.late_asked;
         if (counted != is) of.entry = 0;  // else what is quick would pass for the newest

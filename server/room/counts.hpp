@@ -33,6 +33,10 @@ public:
     // take minutes for what others do in a millisecond.
     static constexpr std::uint64_t heavy = 100'000;
 
+    // Copying and showing an open word cloud holds up the room's thread for a time that grows with its terms. The pause
+    // before its next count grows likewise, so that few receipts ever wait for it.
+    static constexpr std::int64_t unpaused_terms_max = 1000, terms_per_pause_ms = 10, pause_ms_max = 5000;
+
     counts(const workshop& of, room_port& out) : of_(of), out_(out) {}
 
     // Null while nothing has been counted yet.
@@ -53,8 +57,9 @@ public:
     // A voter's first ballot in a round was counted. They joined at the entry `came`; 0 for who is no latecomer.
     void note_voter(const applied& did, entry_number came, std::int64_t now_ms);
 
-    // The rounds whose step has waited long enough now (latecomers.hpp).
+    // The rounds whose step (latecomers.hpp) or next count has waited long enough now.
     std::vector<count_key> steps_due(std::int64_t now_ms);
+    bool has_postponed_count() const;
 
     // The steps for onlookers, who make nobody count: as it was last worked out, unless that was before this entry.
     std::shared_ptr<const disclosure::shown_result> find_told(
@@ -76,7 +81,7 @@ public:
     void forget(const std::string& item);
 
     // What count() of the port came to. True when the round has moved since: it wants another count at the next tick.
-    bool take(const count_key& of, const round_result& result, std::int64_t took_us);
+    bool take(const count_key& of, round_result result, std::int64_t took_us);
 
 private:
     // What a result depends on: how many ballots have come, replaced ones too, and whether more may come.
@@ -108,6 +113,8 @@ private:
         bool step_waits = false;
         step told, next;
         entry_number stepped = 0;  // when they were last looked after
+        std::int64_t next_count_ms = 0;
+        bool is_postponed = false;  // until then
     };
 
     moment now(const vote_round& round, bool frozen) const;

@@ -361,8 +361,8 @@ std::optional<std::string> room::whole_round(const core::round_id& of, core::rol
     return core::tally_view(*round, find_results_, disclosure::extent::document);
 }
 
-void room::counted(const count_key& of, const round_result& result, std::int64_t took_us) {
-    const bool moved_on = counts_.take(of, result, took_us);
+void room::counted(const count_key& of, round_result result, std::int64_t took_us) {
+    const bool moved_on = counts_.take(of, std::move(result), took_us);
     welcomes_.after_count();
     welcomes_.after_slow_count(of.item);
     broadcaster_.tell_tally(of.item, of.round, false);
@@ -370,7 +370,7 @@ void room::counted(const count_key& of, const round_result& result, std::int64_t
 }
 
 bool room::idle() const {
-    if (!sorted_.empty() || !sorted_batches_.empty()) return false;
+    if (!sorted_.empty() || !sorted_batches_.empty() || counts_.has_postponed_count()) return false;
     if (!members_.empty() || has_news() || !pending_.empty() || !secrets_.idle() || !admission_.idle()) return false;
     return std::none_of(
         state_.items().begin(), state_.items().end(), [](const auto& it) { return it->ends.has_value(); });

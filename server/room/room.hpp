@@ -108,7 +108,7 @@ public:
     // Whether the key that keep_key was asked for is on the disk, or gone from it.
     void key_kept(const core::round_id& of, bool done, std::int64_t now_ms);
 
-    void counted(const count_key& of, const round_result& result, std::int64_t took_us);
+    void counted(const count_key& of, round_result result, std::int64_t took_us);
 
     // The answer of GET …/results. Without a key it is made of what was counted anyway.
     std::string results(bool with_key);
@@ -135,6 +135,8 @@ public:
 
     // Ballots have been counted since the last tick.
     bool has_news() const { return broadcaster_.has_news(); }
+
+    std::size_t on_demand_voters() const { return members_.on_demand_voters(); }
 
 private:
     member* admit(member_id from, const core::hello& says, std::int64_t now_ms);

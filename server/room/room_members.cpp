@@ -210,7 +210,7 @@ core::guest room::voter_as_guest(member& who, const core::wishes& wants) {
 
 std::string room::welcome_of(const member& who, core::guest guest, std::int64_t now_ms) {
     guest.questions = questions_.welcome_members(who);
-    const std::string& common = welcomes_.common(who.as, who.wording(), who.is_compact);
+    const std::string& common = welcomes_.common(who.as, who.wording(), who.is_compact, who.wants_item_deltas);
     const core::visible_workshop visible = visible_to(who.audience());
     return log_.is_shared() ? core::welcome_frame(visible, guest, members_.everybody(), now_ms, common)
                             : core::welcome_frame(visible, guest, members_.here(), now_ms, common);

@@ -14,11 +14,12 @@ std::vector<std::string> welcomes::text_keys(const wording& in) const {
     return in.empty() ? std::vector<std::string>() : reader_of(in, of_.plan().languages).texts;
 }
 
-const std::string& welcomes::common(role to, const wording& in, bool is_compact) {
+const std::string& welcomes::common(role to, const wording& in, bool is_compact, bool has_item_deltas) {
     using enum core::welcome_scope;
     const disclosure::audience reader = core::audience_of(to);
-    const auto scope = !is_compact ? with_past_items : is_staff(reader) ? within_budget : current;
-    std::string& text = common_[{to, in, is_compact}];
+    const auto for_staff = has_item_deltas ? with_item_deltas : within_budget;
+    const auto scope = !is_compact ? with_past_items : is_staff(reader) ? for_staff : current;
+    std::string& text = common_[{to, in, scope}];
     if (text.empty()) text = core::common_welcome({of_, reader}, results_, text_keys(in), scope);
     return text;
 }

@@ -17,7 +17,7 @@ public:
 
     welcomes(const workshop& of, const disclosure::result_finder& results) : of_(of), results_(results) {}
 
-    const std::string& common(core::role to, const wording& in, bool is_compact);
+    const std::string& common(core::role to, const wording& in, bool is_compact, bool has_item_deltas);
 
     // Another one whenever a result that voters see is.
     const std::string& tag();
@@ -44,7 +44,7 @@ private:
 
     const workshop& of_;
     const disclosure::result_finder& results_;
-    std::map<std::tuple<core::role, wording, bool>, std::string> common_;
+    std::map<std::tuple<core::role, wording, core::welcome_scope>, std::string> common_;
     std::string tag_;
     std::map<std::pair<std::string, wording>, std::string> earlier_;
     std::map<std::string, std::string> earlier_tallies_;  // by item; ballots in other votes do not change them

@@ -138,7 +138,7 @@ const rows = {
   },
   words: {
     jobs: [wordCloud(100), wordCloud(0)],
-    p95: ["Another vote's receipt, p95, while 100 voters each submit 500 distinct words", '< 50 ms', 'ms'],
+    p95: ["Another vote's receipt, p95, while 100 voters each submit 500 distinct words", '≤ 3 x', 'ms'],
   },
   claims: {
     jobs: [joins('cards'), joins('open')],
@@ -146,7 +146,7 @@ const rows = {
   },
 };
 
-console.log('| Measure | Required | Ratio | Range | Median | Reference |\n| --- | ---: | ---: | ---: | ---: | ---: |');
+console.log('| Measure | Target | Ratio | Range | Median | Reference |\n| --- | ---: | ---: | ---: | ---: | ---: |');
 for (const name of wanted.length > 0 ? wanted : Object.keys(rows)) {
   if (!rows[name]) throw new Error(`there is no row ${name}; use ${Object.keys(rows).join(', ')}`);
   const { jobs, ...measures } = rows[name],

@@ -63,7 +63,13 @@ async function welcomeSize(ready, compact) {
   const socket = new WebSocket(`ws://${ready.listen}/ws/${CODE}`, 'sawt.1');
   await once(socket, 'open');
   socket.send(
-    JSON.stringify({ type: 'hello', role: 'facilitator', key: ready.workshops[0].keys.facilitator, compact }),
+    JSON.stringify({
+      type: 'hello',
+      role: 'facilitator',
+      key: ready.workshops[0].keys.facilitator,
+      compact,
+      item_deltas: compact,
+    }),
   );
   const [text] = await once(socket, 'message');
   socket.terminate();
@@ -127,7 +133,7 @@ const comparisons = {
   },
 };
 
-console.log('| Work | Required | Ratio | Median | Reference |\n| --- | ---: | ---: | ---: | ---: |');
+console.log('| Work | Target | Ratio | Median | Reference |\n| --- | ---: | ---: | ---: | ---: |');
 for (const name of wanted.length > 0 ? wanted : Object.keys(comparisons)) {
   if (!comparisons[name]) throw new Error(`there is no row ${name}; use ${Object.keys(comparisons).join(', ')}`);
   const { large, reference, ...units } = await comparisons[name](),

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { restoreItems } from '../../web/desk/shell/item_deltas.js';
 import { agendaOf, serve, vote } from './client.mjs';
 
 test('a compact voter gets small messages, without depriving an older client', async (t) => {
@@ -34,4 +35,8 @@ test('a compact console gets the tallies that it needs at once, in a welcome of 
   assert.deepEqual([desk.welcome.tallies.length, desk.welcome.partial], [200, undefined]);
   assert.deepEqual([welcome.partial, has('vote-150'), has('vote-199'), has('vote-198')], [true, true, true, false]);
   assert.ok(Buffer.byteLength(JSON.stringify(welcome)) <= 200_000);
+
+  const { items } = (await server.facilitator({ compact: true, item_deltas: true })).welcome.workshop;
+  assert.deepEqual([items[1].base, items[1].form], [0, undefined]);
+  assert.deepEqual(restoreItems(items), welcome.workshop.items);
 });

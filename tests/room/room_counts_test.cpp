@@ -214,6 +214,37 @@ TEST_CASE("a word that is taken down leaves the step that phones have, and the n
     CHECK(write(5) == json{{"leather", 10}});
 }
 
+TEST_CASE("a very large word cloud pauses between counts, but its last ballot and its close are counted") {
+    bench b(
+        R"({"items":[{"id":"priorities","kind":"vote","method":"words","params":{"max_words":500},"results":"live","title":"T"}],"languages":["en"],"sawt":1,"title":"W"})");
+    b.open();
+    const member_id desk = b.facilitator();
+    b.count_takes_us = room::counts::slow_us + 1;
+    int written = 0;
+    const auto write = [&] {
+        json ballot;
+        for (int i = 0; i < 500; ++i) ballot["words"].push_back("w" + std::to_string(++written));
+        b.casts(b.voter(), "ballot-1", ballot.dump());
+        b.flush();
+    };
+    write();
+    b.pass(100);
+    while (written < 3000) write();
+    b.pass(100);
+    b.count_all();
+
+    write();
+    b.pass(200);
+    CHECK(b.elsewhere.empty());
+    SECTION("after the pause") { b.pass(100); }
+    SECTION("at the close") {
+        b.acts(desk, "close-11", R"("do":"close","item":"priorities")");
+        b.flush();
+    }
+    b.count_all();
+    CHECK(b.last(desk, "tally")["result"]["turnout"]["ballots"] == 7);
+}
+
 TEST_CASE("after a start even the first count of a heavy round is made elsewhere") {
     json agenda = json::parse(test::plan);
     for (int i = 0; i < 78; ++i)

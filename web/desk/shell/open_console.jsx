@@ -26,6 +26,7 @@ import { createOlderTallies } from '../state/older_tallies.js';
 import { currentItem, firstUi } from '../state/ui.js';
 import { isSurvey, surveyQuestions } from '../survey/survey.js';
 import { Console } from './console.jsx';
+import { restoreItems } from './item_deltas.js';
 import { createDialogs } from './dialogs.jsx';
 import { listenToKeys } from './keyboard.js';
 import { firstMode, rememberMode } from './mode.js';
@@ -56,8 +57,9 @@ export function openConsole({ root, code, key, i18n, storage, theme }) {
     code,
     key,
     role: 'facilitator',
-    hello: () => ({ lang: i18n.lang, compact: true }),
+    hello: () => ({ lang: i18n.lang, compact: true, item_deltas: true }),
     onMessage(message) {
+      if (message.type === WELCOME) message.workshop.items = restoreItems(message.workshop.items);
       older_tallies.hear(message);
       if (!isIdleHeartbeat(message)) store.dispatch(message);
       if (message.type === WELCOME) welcome();
