@@ -252,7 +252,8 @@ test('a text beyond its limit is refused with the cause, before it is normalised
   ])
     assert.match(JSON.stringify((await send(hello, input, false)).answer), cause);
 
-  const padded = await send(holder, { type: 'ask', text: `Why${' '.repeat(3990)}so?` }, true);
+  // Plain ASCII needs no normalising, so this question has an accent.
+  const padded = await send(holder, { type: 'ask', text: `Why${' '.repeat(3990)}né?` }, true);
   assert.equal(padded.answer.type, 'receipt');
   assert.ok(padded.normalised > 3990 && padded.hashed > 0, 'the counters see the work of an accepted question');
   await workshop.desk.act('questions', { mode: 'closed' });

@@ -31,6 +31,7 @@ private:
     std::vector<slot> slots_;  // by the hash of the text; a newcomer takes the place of the one that is there
     std::size_t newest_ = 0;   // asked for again at once
     std::size_t used_ = 0;
+    slot last_long_{};  // a ballot is read three times on its way through the log, and long ones have no slot
 };
 
 }  // namespace sawt

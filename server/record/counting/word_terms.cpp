@@ -48,7 +48,25 @@ std::optional<std::string> mapped_with_merge_sort(std::string_view text, utf8pro
 }
 #endif
 
+// Whether the text has only ASCII and the Arabic letters U+0621 to U+064A, which neither NFC nor NFKC changes.
+bool is_ascii_or_plain_arabic(std::string_view text) {
+    for (std::size_t at = 0; at < text.size(); ++at) {
+        const code_point lead = static_cast<unsigned char>(text[at]);
+        if (lead < 0x80) continue;
+        const code_point next = ++at < text.size() ? static_cast<unsigned char>(text[at]) : 0;
+        const bool is_letter = (lead == 0xD8 && within(next, 0xA1, 0xBF)) || (lead == 0xD9 && within(next, 0x80, 0x8A));
+        if (!is_letter) return false;
+    }
+    return true;
+}
+
 std::optional<std::string> mapped(std::string_view text, int options) {
+    if (is_ascii_or_plain_arabic(text)) {
+        std::string same(text);
+        for (char& c : same)
+            if ((options & UTF8PROC_CASEFOLD) != 0 && c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
+        return same;
+    }
 #ifndef __EMSCRIPTEN__
     constexpr std::size_t short_text_bytes = 64;  // too few marks for their order to cost anything
     if (text.size() > short_text_bytes)
@@ -76,6 +94,7 @@ template <class Visit> void for_each_code_point(std::string_view text, Visit vis
 }
 
 void append(std::string& to, code_point c) {
+    if (c < 0x80) return to.push_back(static_cast<char>(c));
     utf8proc_uint8_t bytes[4];
     const auto size = utf8proc_encode_char(c, bytes);
     to.append(reinterpret_cast<const char*>(bytes), static_cast<std::size_t>(size));

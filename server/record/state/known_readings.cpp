@@ -32,7 +32,11 @@ std::size_t slot_of(std::string_view ballot, std::size_t slots) {
 }  // namespace
 
 std::shared_ptr<const reading> known_readings::of(const counting_rule& rule, std::string_view ballot) {
-    if (ballot.size() > kept_bytes_max) return std::make_shared<const reading>(read_ballot(rule, ballot));
+    if (ballot.size() > kept_bytes_max) {
+        if (last_long_.ballot != ballot)
+            last_long_ = {std::string(ballot), std::make_shared<const reading>(read_ballot(rule, ballot))};
+        return last_long_.says;
+    }
     if (slots_.empty()) slots_.resize(slots_first);
     if (slots_[newest_].says != nullptr && slots_[newest_].ballot == ballot) return slots_[newest_].says;
     newest_ = slot_of(ballot, slots_.size());
