@@ -22,6 +22,9 @@ struct workshop_attendance {
     // many as used it in its busiest vote. At least the ballots of any round.
     std::uint64_t recorded = 0;
     std::map<std::string, std::uint64_t, std::less<>> by_group{};  // adds up to `recorded`; "" for no group
+
+    // The most people that a closed decision counted, if the head count is lower. Otherwise 0.
+    std::uint64_t most_at_decision{};
 };
 
 workshop_attendance attendance_of(const workshop& state);

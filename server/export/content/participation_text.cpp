@@ -6,15 +6,24 @@
 
 namespace sawt::exporting::content {
 
+namespace {
+
+std::string most_at_decision_text(const voice& in, const workshop_attendance& attendance) {
+    return in(words::pair, in(words::attendance_most), in.number(attendance.most_at_decision));
+}
+
+}  // namespace
+
 std::string attendance_figure(const voice& in, const workshop_attendance& attendance) {
     constexpr std::array bases{words::attendance_devices, words::attendance_hands, words::attendance_cards,
         words::attendance_head_count, words::attendance_paper};
     return in.number(attendance.people) + " (" + std::string(in(bases.at(static_cast<std::size_t>(attendance.basis)))) +
-        ")";
+        ")" + (attendance.most_at_decision == 0 ? "" : " · " + most_at_decision_text(in, attendance));
 }
 
 std::string attendance_sentences(const voice& in, const workshop_attendance& attendance, utc_seconds day) {
     std::string met = in(words::summary_met, rational(attendance.people), in.date(day));
+    if (attendance.most_at_decision > 0) return met + " (" + most_at_decision_text(in, attendance) + ")";
     if (attendance.basis == attendance_basis::cards || attendance.basis == attendance_basis::head_count) return met;
     if (attendance.basis == attendance_basis::devices_and_paper)
         return met + " " + std::string(in(words::summary_by_paper));

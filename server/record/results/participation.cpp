@@ -2,6 +2,8 @@
 
 #include "server/record/state/project_editing.hpp"
 
+#include <sawt/verdict.hpp>
+
 #include <algorithm>
 #include <array>
 
@@ -90,6 +92,22 @@ void add_ungrouped_voters(const workshop& state, std::uint64_t on_phones, worksh
     all.people = all.recorded = least;
 }
 
+// A round keeps the number present at its close, whatever head count is entered afterwards.
+std::uint64_t most_counted_at_decision(const workshop& state) {
+    std::uint64_t most = 0;
+    for (const auto& it : state.items()) {
+        if (it->rounds.empty() || !decides(it->plan)) continue;
+        for (const vote_round& round : it->rounds) {
+            if (round.status != item_status::closed || !round.annulled.empty()) continue;
+            const electorate& entitled = round.box->entitled();
+            const std::uint64_t ballots = round.ballots_told(), present = ballots + entitled.non_voters;
+            const std::uint64_t members = entitled.eligible.value_or(present);
+            most = std::max({most, ballots, std::min(present, members)});
+        }
+    }
+    return most;
+}
+
 }  // namespace
 
 workshop_attendance attendance_of(const workshop& state) {
@@ -116,6 +134,7 @@ workshop_attendance attendance_of(const workshop& state) {
     if (state.plan().head_count == 0) return all;
     all.people = state.plan().head_count;
     all.basis = attendance_basis::head_count;
+    if (const std::uint64_t most = most_counted_at_decision(state); most > all.people) all.most_at_decision = most;
     return all;
 }
 
