@@ -15,6 +15,7 @@ export { words } from '#words/phone/tablet';
 /** @typedef {import('../view.js').View} View */
 
 const DONE = 'done'; // this person has voted, however many votes open before the tablet is passed on
+const READING_MS = 10_000; // how long the thanks stay before another vote may replace them
 
 /** Where each vote stands for the person who has the tablet; what tables write is not for one person. @param {Session} session */
 const standings = ({ state, voting }) =>
@@ -36,11 +37,16 @@ export function turnOf(view, session) {
   return { name: all.some(({ name }) => name === 'counted') ? 'pass' : 'rest', item: null, round: 0 };
 }
 
-/** Whoever types papers passes nothing on, so the thanks end when the next paper-only vote opens. @param {Session} session */
-export const hasOutdatedThanks = (session) =>
+/**
+ * The thanks end when another vote is open and the voter has had time to read them. Whoever types papers does not wait.
+ * @param {Session} session @param {boolean} was_read
+ */
+export const hasOutdatedThanks = (session, was_read) =>
   !!session.storage.get(DONE) &&
   session.heard &&
-  standings(session).some(({ item, name }) => item.status === 'open' && isPaperOnly(item) && name === 'draft');
+  standings(session).some(
+    ({ item, name }) => item.status === 'open' && (was_read || isPaperOnly(item)) && name === 'draft',
+  );
 
 /** Everything of this person goes, and the next one comes in by a connection of their own. @param {Context} context */
 export function forget({ session, again }) {
@@ -63,10 +69,19 @@ export function createTurn(context) {
       onclick: () => forget(context),
     });
   const root = el('section', { class: 'view view-calm', 'data-view': passes ? 'pass' : 'rest' }, title, text, next);
+  let was_read = false;
+  const endOutdatedThanks = () => !document.hidden && hasOutdatedThanks(session, was_read) && forget(context);
+  function afterReading() {
+    if (!root.isConnected) return;
+    was_read = true;
+    document.addEventListener('visibilitychange', afterReading, { once: true }); // a vote may open while the screen is off
+    endOutdatedThanks();
+  }
+  if (passes) setTimeout(afterReading, READING_MS);
   return {
     root,
     update() {
-      queueMicrotask(() => !document.hidden && hasOutdatedThanks(session) && forget(context));
+      queueMicrotask(endOutdatedThanks);
       setText(title, i18n.t(passes ? 'tablet_thanks' : 'tablet_rest'));
       setText(text, i18n.t(passes ? 'tablet_pass' : 'tablet_rest_text'));
       setShown(next, passes);

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { turnOf } from '../../phone/tablet/tablet.js';
+import { hasOutdatedThanks, turnOf } from '../../phone/tablet/tablet.js';
 import { openStorage } from '../../shared/storage.js';
 
 const item = (id, status) => ({ id, kind: 'vote', status, round: 1 });
@@ -48,6 +48,15 @@ test('what is on its way keeps the tablet with whoever cast it', () => {
 test('what came too late is shown to whoever cast it until the tablet goes on', () => {
   const late = { a: { status: 'closed', name: 'refused' }, b: { status: 'open' } };
   assert.deepEqual(named(tablet(late).shows()), ['closed', 'a']);
+});
+
+test('the thanks end only when another vote is open and the voter could read them', () => {
+  function ends(status, was_read) {
+    const { storage, session } = tablet({ a: { status: 'open', name: 'counted' }, b: { status } });
+    storage.set('done', true);
+    return hasOutdatedThanks({ ...session, heard: true }, was_read);
+  }
+  assert.deepEqual([ends('open', true), ends('open', false), ends('waiting', true)], [true, false, false]);
 });
 
 test('a vote that opens after the thanks waits for the next person', () => {
