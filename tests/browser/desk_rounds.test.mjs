@@ -93,6 +93,11 @@ inEachEngine('the desk', (place) => {
     await stage.showsCounts({ a: 1, b: 0 });
     assert.doesNotMatch(await stage.page.eval(() => document.querySelector('#scene').textContent), /[%٪]/);
     await desk.sees('the ballot', () => /[1١]/.test(document.querySelector('.big-number').textContent));
+    await desk.sees('the total of the list', () =>
+      /[2٢]/.test(document.querySelector('[data-part="checked-in"]')?.textContent),
+    );
+    await desk.presses('close');
+    await desk.sees('that the console asks first', () => !!document.querySelector('[data-act="cancel-close"]'));
     await desk.presses('close');
     await desk.click('[data-act="close-listed"]');
     await desk.seesStatus('closed');

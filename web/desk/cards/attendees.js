@@ -16,12 +16,15 @@ export function attendeesOf({ cards, rows }) {
 export const isPresent = ({ claimed_at, on_paper, row }) =>
   claimed_at !== undefined || on_paper === true || row?.present === true;
 
+/** Those who are present and may vote. @param {Attendee[]} attendees */
+export const presentAmong = (attendees) => attendees.filter((one) => one.state !== 'revoked' && isPresent(one));
+
 /**
  * How many the list shows as present and how many a vote would count, or null if they agree. A list without ticks does not
  * contradict a higher head count. @param {Attendee[]} attendees
  */
 export function differingAttendance(attendees, head_count = 0) {
-  const present = attendees.filter((one) => one.state !== 'revoked' && isPresent(one)),
+  const present = presentAmong(attendees),
     in_use = present.filter(({ state, on_paper }) => state === 'claimed' || on_paper).length,
     listed = present.length,
     counted = head_count || in_use;

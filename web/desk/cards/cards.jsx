@@ -29,7 +29,11 @@ const RELOAD_MS = 15000;
 /** @param {Desk} desk @param {string} key the facilitator's */
 export function openCards(desk, key) {
   desk.i18n.add(words);
-  const list = createCardList(desk, key, () => desk.change({}));
+  /** @type {CardList} */
+  const list = createCardList(desk, key, () => {
+    desk.countCheckedIn(list);
+    desk.change({});
+  });
   showDialog(desk, () => <CardsDialog list={list} />);
 }
 

@@ -8,6 +8,7 @@ import { joinFacts } from '../components/format.js';
 import { Note } from '../components/text.jsx';
 import { build, withValue } from '../prepare/item_draft.js';
 import { useDraft } from '../prepare/text_field.jsx';
+import { checkedIn } from '../state/turnout.js';
 import { MeetingButton } from './meeting_dialog.jsx';
 import { hasRules, isDecision, overridesOf, underMeeting } from './rules.js';
 
@@ -79,10 +80,15 @@ function ThosePresent({ vote, voted }) {
   const connected = room.item === vote.id ? (room.here ?? room.connected) : room.connected,
     known = workshop?.head_count || (room.cards ? (room.people ?? room.voters) : connected),
     of = Math.max(voted, Math.min(known, electorateOf(state, vote) ?? known)),
-    needed = peopleNeeded(majority, of, majority_rule !== 'at_least');
+    listed = Math.min(checkedIn(state), electorateOf(state, vote) ?? Infinity);
+  const needs = (/** @type {number} */ total) => ({
+    of: total,
+    needed: peopleNeeded(majority, total, majority_rule !== 'at_least'),
+  });
   return (
     <div class="stack gap-1 small" data-part="present">
-      <b>{t('present_needs', { of, needed })}</b>
+      <b>{t('present_needs', needs(of))}</b>
+      {listed > of && <b class="late">{t('present_listed_needs', needs(listed))}</b>}
       {!workshop?.head_count && <p class="late">{t('present_uncounted')}</p>}
       <MeetingButton />
     </div>

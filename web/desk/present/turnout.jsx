@@ -9,7 +9,7 @@ import { tallyOf } from '../../shared/store.js';
 import { useDesk } from '../components/context.js';
 import { Meter, Note, UserText } from '../components/text.jsx';
 import { QuorumStatus } from '../meeting/vote_rules.jsx';
-import { missingWords, turnoutOf } from '../state/turnout.js';
+import { checkedIn, missingWords, turnoutOf } from '../state/turnout.js';
 import { viewedRound } from '../state/ui.js';
 import { verbOf } from '../state/verbs.js';
 
@@ -45,6 +45,9 @@ export function Turnout({ vote }) {
           <p class="small late" data-since={since}>
             {t('frozen_now')} · {since > 0 ? t('since', { n: since }) : t('since_none')}
           </p>
+        )}
+        {room.cards && checkedIn(state) > (room.cards.present ?? room.cards.claimed) && (
+          <Note class="small" data-part="checked-in" text={t('present_listed', { count: checkedIn(state) })} />
         )}
         {room.cards && (
           <Note

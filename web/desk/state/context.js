@@ -13,6 +13,7 @@
  * @property {(part: Partial<Ui>) => void} change
  * @property {(act: Act) => Promise<Answer>} ask sends an act; the caller shows a refusal
  * @property {(act: Act) => Promise<Answer>} perform sends an act; a refusal is shown by itself
+ * @property {(list: Parameters<typeof import('../cards/attendees.js').attendeesOf>[0]) => void} countCheckedIn takes the number present from a list that was just read
  * @property {(host: string) => void} sendPhonesTo an address of the server
  * @property {(item: string, round: number) => Promise<import('../access/latecomers_dialog.jsx').Moment[]>} arrivals when the voters of a round came
  * @property {(does: Act['do'] | import('./steps.js').Step['do'], item?: string) => boolean} pending

@@ -30,6 +30,9 @@ function awaitedOnTablet(state, item) {
   return Math.min(expected - done, present - (tally?.ballots ?? 0));
 }
 
+/** Those who are ticked as present or use their card. The list may be a few seconds older than the cards. @param {State} state */
+export const checkedIn = ({ room }) => (room.cards ? Math.max(room.checked_in ?? 0, room.cards.present ?? 0) : 0);
+
 /** Projects that the facilitator types are not ballots. @param {State} state @param {Item} item @param {number} round */
 const tablesWithProjects = (state, item, round) =>
   tablesOf(state, item, round).filter(({ projects }) =>
@@ -68,7 +71,7 @@ export function turnoutOf(state, item, round = item.round) {
     voted,
     of,
     here: here && entitled === null,
-    ...(here && entitled !== null ? { present } : {}),
+    ...(here && entitled !== null ? { present: Math.max(present ?? 0, Math.min(checkedIn(state), entitled)) } : {}),
     ...(incomplete > 0 ? { incomplete } : {}),
     ...(cut_off > 0 ? { cut_off } : {}),
     ...(tablet > 0 ? { tablet } : {}),

@@ -124,6 +124,20 @@ test('named and ranked votes wait for the holders of paper cards', () => {
     }
 });
 
+test('a decision waits for everyone who is checked in, connected or not', () => {
+  const item = vote({ decides: true }),
+    i18n = { t: (key, values) => values?.n ?? key };
+  for (const [present, checked_in, expected] of [
+    [25, 30, [true, '5']],
+    [27, 25, [true, '2']],
+    [25, 25, [false, 'all_connected_voted']],
+  ]) {
+    const room = { item: 'v', voters: 25, connected: 25, here: 25, checked_in, cards: { valid: 40, present } },
+      state = stateOf([item], STAGE, { room, tallies: { 'v/1': { ballots: 25 } }, workshop: { admission: 'cards' } });
+    assert.deepEqual([asksBeforeClosing(state, item), closingWarning(i18n, state, item)], expected);
+  }
+});
+
 test('the participant list disputes the number present if it has ticks or more people', () => {
   const row = { present: true },
     used = [{ state: 'claimed', claimed_at: 1 }, { on_paper: true }, { state: 'revoked', row }, { state: 'unclaimed' }],

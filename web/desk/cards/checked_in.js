@@ -1,0 +1,48 @@
+// Keeps `room.checked_in`, the number present on the participant list. The list is outside the log, so no message carries it.
+
+import { ROOM, WELCOME } from '../../shared/wire.js';
+import { attendeesOf, presentAmong } from './attendees.js';
+import { createCardList } from './card_list.js';
+
+/** Another console may be checking people in at the door. */
+const REFRESH_MS = 10_000;
+
+/** @typedef {import('../../shared/wire.js').Message} Message */
+
+/** @param {Desk} desk @param {(message: Message) => void} dispatch */
+export function createCheckedIn(desk, dispatch) {
+  /** @type {number | undefined} */
+  let checked_in;
+  let last_open = '',
+    due_at = 0;
+
+  /** @param {Parameters<typeof attendeesOf>[0]} loaded */
+  function count(loaded) {
+    checked_in = presentAmong(attendeesOf(loaded)).length;
+    if (checked_in !== desk.state.room.checked_in) dispatch({ ...desk.state.room, type: ROOM, checked_in });
+  }
+
+  /** @type {import('./card_list.js').CardList} */
+  const list = createCardList(desk, desk.key, () => count(list));
+
+  return {
+    count,
+
+    /** Call it before the store replaces its room with the message's. @param {Message} message */
+    addTo(message) {
+      const room = message.type === WELCOME ? message.room : message.type === ROOM && message;
+      if (room && room.cards && checked_in !== undefined) room.checked_in = checked_in;
+    },
+
+    /** Reads the list if a vote has opened or closed, or the number is old. A failure keeps the last number. */
+    refresh() {
+      const { workshop, order, items } = desk.state;
+      if (workshop?.admission !== 'cards' || workshop.self_paced || desk.ui.mode !== 'present') return;
+      const open = order.filter((id) => items[id].status === 'open').join();
+      if (open === last_open && performance.now() < due_at) return;
+      last_open = open;
+      due_at = performance.now() + REFRESH_MS;
+      list.load().catch(() => {});
+    },
+  };
+}
