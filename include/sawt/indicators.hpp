@@ -95,7 +95,7 @@ struct plan_indicator {
     std::optional<rational> progress() const;
 };
 
-// Compares `latest` with the latest target that is due on `today`. It does not interpolate between targets.
+// Compares `latest` with the latest target whose last day is before `today`. It does not interpolate.
 indicator_assessment assess(const plan_indicator& indicator, std::string_view today);
 
 }  // namespace sawt

@@ -335,6 +335,10 @@ struct strategy_plan {
     std::vector<review_decision> decisions{};  // of all reviews so far, accepted or declined, oldest first
     std::vector<version_summary>
         versions{};  // `version` and those that led to it, oldest first; empty if it is the first
+
+    // The first day that has not ended, for is_overdue and assess. It is `today` in the live plan, and the next day
+    // in a plan as of a day, which covers that whole day.
+    std::string running_day{};
 };
 
 // Which plan plan_at gives. The default is the current one with everything that was recorded.

@@ -149,7 +149,7 @@ private:
                 {"dropped_by_room", one.is_dropped_by_room}, {"by", one.by}, {"start", one.details.start},
                 {"cost", view(one.cost)}, {"changed", one.changed_answers}, {"hidden", one.hidden_answers},
                 {"room", view(approved_project{one.room_cost, one.room_by})}, {"approved", view(one.approved)},
-                {"status", to_text(one.status())}, {"overdue", one.is_planned && is_overdue(one, plan_.today)},
+                {"status", to_text(one.status())}, {"overdue", one.is_planned && is_overdue(one, plan_.running_day)},
                 {"spent", one.spent ? json(std::to_string(*one.spent)) : json()}, {"overspent", one.is_overspent()},
                 {"updates", view(one.timeline)}, {"sources", view(one.details.funding)},
                 {"funding", view(funding_of(one))}});

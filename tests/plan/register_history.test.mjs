@@ -84,7 +84,7 @@ function assertPrinted(history, word, { projects, indicators, cost, approved_cos
 /** @param {RandomHistory} history */
 async function assertCurrentOutputs(history) {
   const { running, model, today, day } = history,
-    expected = model.at(today),
+    expected = model.live(today),
     [listed] = (await readJson(running, 'projects')).workshops;
   assertListed(
     listed,
@@ -167,7 +167,7 @@ for (const seed of SEEDS)
             now: figuresOf(await readRegister(running)),
             then: figuresOf(await readRegister(running, `date=${date}`)),
           },
-          { step, now: model.at(history.today), then: model.at(date) },
+          { step, now: model.live(history.today), then: model.at(date) },
         );
       }
       await assertCurrentOutputs(history);

@@ -8,8 +8,8 @@ const sum = (values) => values.reduce((total, value) => total + Number(value ?? 
 const isValid = ({ recorded, withdrawn }, entry) => recorded <= entry && !(withdrawn <= entry);
 
 /** @param {{date: string, value: string}[]} targets due on a day, earliest first @param {Change | undefined} reading */
-function verdictOf(targets, reading, today) {
-  const due = targets.findLast(({ date }) => date <= today);
+function verdictOf(targets, reading, hasEnded) {
+  const due = targets.findLast(({ date }) => hasEnded(date));
   if (!due) return 'not-due';
   if (!reading) return 'not-measured';
   const meets = Number(reading.value) >= Number(due.value);
@@ -57,8 +57,8 @@ export class RegisterModel {
     return latestOf(readings, (key) => key.startsWith(month))?.key ?? month;
   }
 
-  /** @param {{day: string, entry: number, has_progress: boolean}} query */
-  #figures({ day, entry, has_progress }) {
+  /** @param {{day: string, entry: number, has_progress: boolean, is_live?: boolean}} query */
+  #figures({ day, entry, has_progress, is_live }) {
     const version = this.versions.findLast((one) => isValid(one, entry) && one.date <= day),
       known = (subject, field) =>
         this.changes.filter((one) => one.entry <= entry && one.subject === subject && one.field === field),
@@ -89,7 +89,7 @@ export class RegisterModel {
       indicators[subject] = {
         targets,
         reading: reading?.value,
-        verdict: has_progress && verdictOf(targets, reading, day),
+        verdict: has_progress && verdictOf(targets, reading, (date) => (is_live ? date < day : date <= day)),
       };
     }
     const cost = sum(Object.values(projects).map((one) => one.cost)),
@@ -104,8 +104,8 @@ export class RegisterModel {
   }
 
   /** The active projects, indicators, totals and revisions. @param {string} day @param {number} [entry] */
-  at(day, entry = Infinity) {
-    const figures = this.#figures({ day, entry, has_progress: true }),
+  at(day, entry = Infinity, is_live = false) {
+    const figures = this.#figures({ day, entry, has_progress: true, is_live }),
       approved = figures.version && this.version(figures.version);
     return {
       ...figures,
@@ -113,6 +113,9 @@ export class RegisterModel {
       revisions: approved ? revisionsBetween(approved, figures) : [],
     };
   }
+
+  /** The plan while that day is still running. @param {string} today */
+  live = (today) => this.at(today, Infinity, true);
 
   /** @param {number} number */
   report = (number) => this.at(this.reports[number - 1].to, this.reports[number - 1].entry);

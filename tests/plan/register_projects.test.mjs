@@ -62,3 +62,29 @@ test('a project from a budget vote is tracked, and a hidden project keeps its co
   assert.doesNotMatch(JSON.stringify(version), /Solar|Electricians/u);
   assert.deepEqual([titled(version, '[…]').cost.upto, version.totals.cost.upto], ['400000', '520700']);
 });
+
+test('a deadline and a target pass together: in a report to their last day, and in the live plan after it', async (t) => {
+  const day = await plannedDay(t),
+    { running } = day,
+    subject = 'project/tables/1/1-2',
+    last_day = '2025-03-31';
+  async function verdicts(query) {
+    const plan = await readRegister(running, query),
+      { overdue, indicators } = titled(plan, 'Energy audits');
+    return [overdue, plan.totals.overdue, indicators.find(({ id }) => id === 'a').assessment.verdict];
+  }
+  await day.calendar.turnTo(last_day, day);
+  await record(running, {
+    changes: [
+      ...changesOf({ subject, indicator: 'a' }, { name: 'Sample audits', baseline: '0' }),
+      ...changesOf({ subject, indicator: 'a', key: '0' }, { target: '20', target_date: '2025-03' }),
+      ...changesOf({ subject, indicator: 'a', key: last_day }, { reading: '9' }),
+    ],
+  });
+  await record(running, { issue: { number: 1, from: FIRST_DAY, to: last_day } });
+  assert.deepEqual(await verdicts(''), [false, 0, 'not-due']);
+  assert.equal((await readRegister(running, 'date=2025-03-30')).totals.overdue, 0);
+  for (const query of [`date=${last_day}`, 'report=1']) assert.deepEqual(await verdicts(query), [true, 1, 'not-met']);
+  await day.calendar.turnTo('2025-04-01', day);
+  assert.deepEqual(await verdicts(''), [true, 1, 'not-met']);
+});

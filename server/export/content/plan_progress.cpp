@@ -105,7 +105,7 @@ std::string latest_news_text(const voice& in, const plan_project& project) {
 }
 
 bool is_late(const strategy_plan& plan, const plan_project& project) {
-    return plan.is_tracked && project.is_active() && is_overdue(project, plan.today);
+    return plan.is_tracked && project.is_active() && is_overdue(project, plan.running_day);
 }
 
 std::string update_day(const voice& in, const project_update& update) {

@@ -38,7 +38,7 @@ verdict before_due(const plan_indicator& one, const indicator_target& target) {
     return is_level_to_keep(one, target) ? verdict::not_met : verdict::not_due;
 }
 
-verdict when_due(const plan_indicator& one, const indicator_target& target, std::string_view today) {
+verdict when_due(const plan_indicator& one, const indicator_target& target) {
     if (!one.latest) return verdict::not_measured;
     const std::optional<bool> is_met = meets(one, target);
     if (!is_met) return verdict::none;
@@ -49,7 +49,7 @@ verdict when_due(const plan_indicator& one, const indicator_target& target, std:
         is_milestone ? *is_met : one.kind == indicator_kind::total && *is_met != is_ceiling(one.bound);
     if (!is_settled && one.latest->date < due.substr(0, *is_met ? 4 : 7)) return verdict::outdated;
     if (*is_met) return verdict::met;
-    return is_milestone && due < today ? verdict::overdue : verdict::not_met;
+    return is_milestone ? verdict::overdue : verdict::not_met;
 }
 
 }  // namespace assessing
@@ -88,8 +88,8 @@ indicator_assessment assess(const plan_indicator& indicator, std::string_view to
     // A milestone is reached once, so only its last target can be assessed.
     const auto earliest = is_milestone ? targets.rbegin() + 1 : targets.rend();
     const auto due = std::find_if(targets.rbegin(), earliest,
-        [&](const indicator_target& one) { return !one.date.empty() && planning::last_day_of(one.date) <= today; });
-    if (due != earliest) return {assessing::when_due(indicator, *due, today), *due, true, indicator.progress()};
+        [&](const indicator_target& one) { return !one.date.empty() && planning::last_day_of(one.date) < today; });
+    if (due != earliest) return {assessing::when_due(indicator, *due), *due, true, indicator.progress()};
     const indicator_target& next = *std::prev(earliest);
     return {assessing::before_due(indicator, next), next, false, indicator.progress()};
 }

@@ -170,6 +170,7 @@ private:
         strategy_plan plan = room_plan_in(run);
         plan.entry = at.entry;
         plan.today = today;
+        plan.running_day = today.empty() || at.day.empty() ? today : day_at(start_of_day(today, 0) + day_seconds, 0);
         // Those who join after the approval did not make the plan. A head count is the organisers' own correction.
         if (approved != nullptr && plan.attendance.basis != attendance_basis::head_count)
             plan.attendance = approved->attendance;
@@ -183,7 +184,7 @@ private:
         const std::set<std::string> dropped = dropped_subjects(plan);
         for_each_subject(plan, [&](const std::string& subject, plan_details& details) {
             for (plan_indicator& one : details.indicators) {
-                one.assessment = assess(one, today);
+                one.assessment = assess(one, plan.running_day);
                 if (approved == nullptr && !dropped.contains(subject)) count_target(one.assessment, plan.totals);
             }
         });
@@ -242,7 +243,7 @@ private:
                     current.contains(subject) ? with_id(current[subject]->indicators, one.id) : nullptr;
                 const bool keeps_readings =
                     at.readings_since(row_at(all_, {.subject = subject, .indicator = one.id})) <= approved.entry;
-                count_target(compare_with_approved(one, now, keeps_readings, plan.today), counts);
+                count_target(compare_with_approved(one, now, keeps_readings, plan.running_day), counts);
             }
         });
         return counts;

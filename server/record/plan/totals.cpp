@@ -35,7 +35,7 @@ void add_project(strategy_plan& plan, const plan_project& one) {
     if (one.status() == project_status::done) ++totals.done;
     if (one.status() == project_status::not_started) ++totals.not_started;
     if (one.status() == project_status::in_progress) ++totals.in_progress;
-    if (is_overdue(one, plan.today)) ++totals.overdue;
+    if (is_overdue(one, plan.running_day)) ++totals.overdue;
 }
 
 }  // namespace summing

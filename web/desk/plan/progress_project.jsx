@@ -108,7 +108,8 @@ export function ProjectProgress({ project, dated, date, is_focused, onSave }) {
       <tr>
         <th scope="row">
           <p>
-            {title} <Chip class="chip-kept" text={dated?.overdue && t('track_overdue')} />
+            {title}{' '}
+            <Chip class="chip-kept" text={(date < register.today ? dated : project)?.overdue && t('track_overdue')} />
           </p>
         </th>
         <td data-label={t('track_state')}>
