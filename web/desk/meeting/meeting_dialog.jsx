@@ -100,6 +100,7 @@ function MeetingDialog() {
       <TextField
         name="meeting-present"
         label={t('meeting_present')}
+        hint={t('meeting_present_hint')}
         inputmode="numeric"
         dir={undefined}
         value={present ?? String(desk.state.workshop?.head_count ?? '')}
