@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { wordText } from '../documents/office_text.mjs';
 import { poll } from '../support/agenda.mjs';
 import { readJson } from '../support/http.mjs';
 import {
@@ -87,4 +88,12 @@ test('a deadline and a target pass together: in a report to their last day, and 
   for (const query of [`date=${last_day}`, 'report=1']) assert.deepEqual(await verdicts(query), [true, 1, 'not-met']);
   await day.calendar.turnTo('2025-04-01', day);
   assert.deepEqual(await verdicts(''), [true, 1, 'not-met']);
+});
+
+test('the Arabic report calls money that is not yet raised a funding gap', async (t) => {
+  const day = await plannedDay(t),
+    place = { subject: 'project/tables/1/1-1', funding: 'a' };
+  await record(day.running, { changes: changesOf(place, { amount: '20000', committed: 'on' }) });
+  const text = wordText(await day.file('progress.docx?lang=ar')).replace(/\p{Cf}/gu, '');
+  assert.match(text, /الفجوة التمويلية: 500,000/u);
 });
