@@ -81,7 +81,7 @@ test('a year later, page, report, ZIP, Word file and workbook agree on statuses,
     statuses = ['Done', 'Not started', 'In progress'],
     timeline = ['Not started', 'In progress', 'Done', 'In progress'];
   for (const html of [await planPage('en'), String(await day.file('report.html?lang=en')), offline]) {
-    assert.equal(totalsIn(html), 'Done: 1 In progress: 1 Not started: 0 Dropped: 0 Overdue among all these: 1');
+    assert.equal(totalsIn(html), 'Done: 1 In progress: 1 Not started: 0 Dropped: 0 Of which overdue: 1');
     assert.match(html, /Not started<\/bdi><\/span><small><bdi>Not selected/, 'it has news, but is in no count');
     assert.deepEqual(
       [...html.matchAll(/<td [^>]*><span data-status="[^"]*">(.*?)<\/span>/g)].map(([, label]) => textOf(label)),
@@ -180,9 +180,9 @@ test('the plan page notices that a deadline has passed, without a new entry', as
   // Only a project in the plan can be overdue, and the room did not select this one.
   const { id } = projectsOf(await readRegister(day.running)).find(({ number }) => number === '1.2');
   await record(day.running, { changes: changesOf({ subject: id }, { included: 'on' }) });
-  assert.match(totalsIn(await planPage('en')), /Overdue among all these: 1$/);
+  assert.match(totalsIn(await planPage('en')), /Of which overdue: 1$/);
   shim.setClock(380 * DAY_MS);
-  assert.match(totalsIn(await planPage('en')), /Overdue among all these: 2$/);
+  assert.match(totalsIn(await planPage('en')), /Of which overdue: 2$/);
 });
 
 test('a survey’s report separates answered, skipped and not reached, merges small groups, and names common ground', async (t) => {
