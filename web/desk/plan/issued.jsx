@@ -12,8 +12,8 @@ import { isolated, versionText } from './wording.js';
 
 /** @import {Report, Version} from '../../shared/register_types.d.ts' */
 
-/** @param {{issued: Version | Report}} props */
-function Issued({ issued }) {
+/** @param {{issued: Version | Report, onWithdrawn?: (report: Report) => void}} props */
+function Issued({ issued, onWithdrawn }) {
   const { t, i18n, store, register, download } = usePlan(),
     { busy, problem, run } = useTask(),
     [reason, setReason] = useState(/** @type {string | null} */ (null));
@@ -27,6 +27,7 @@ function Issued({ issued }) {
       reason: validValue(readTyped(i18n, 'sentence', reason ?? '', register)),
     });
     setReason(null);
+    if ('to' in issued) onWithdrawn?.(issued);
   }
   const save = (/** @type {string} */ ending) =>
     run(() => download(`${file}.${ending}?${kind}=${number}`, `${file}-${kind}-${number}`));
@@ -85,11 +86,11 @@ function Issued({ issued }) {
   );
 }
 
-/** Newest first. @param {{title: string, list: (Version | Report)[]}} props */
-export const IssuedList = ({ title, list }) =>
+/** Newest first. @param {{title: string, list: (Version | Report)[], onWithdrawn?: (report: Report) => void}} props */
+export const IssuedList = ({ title, list, onWithdrawn }) =>
   list.length > 0 && (
     <section class="stack">
       <h3>{title}</h3>
-      {list.map((issued) => <Issued key={issued.number} issued={issued} />).reverse()}
+      {list.map((issued) => <Issued key={issued.number} {...{ issued, onWithdrawn }} />).reverse()}
     </section>
   );

@@ -89,3 +89,6 @@ export function missingFromReport(today, dated) {
     funding: today.filter((one) => earlier(one) && one.funding.committed !== earlier(one)?.funding.committed),
   };
 }
+
+/** The last report, if it ends on that day and was withdrawn. @param {Register['reports']} reports @param {string} day */
+export const reportToReplace = (reports, day) => reports.slice(-1).find(({ to, withdrawn }) => withdrawn && to === day);

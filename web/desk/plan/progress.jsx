@@ -85,7 +85,7 @@ function Figures({ date, dated, focus, onSave }) {
 function unreportedDate({ fields, reports, today }) {
   const day = fields.filter(({ field, value }) => field === 'narrative' && value).pop()?.key,
     is_recent = !!day && Date.parse(today) - Date.parse(day) <= REPORTING_MS;
-  return is_recent && reports.every(({ to }) => to < day) ? day : undefined;
+  return is_recent && reports.every(({ to, withdrawn }) => withdrawn || to < day) ? day : undefined;
 }
 
 /** @param {{focus?: string}} props the id of a project */
@@ -116,6 +116,10 @@ export function ProgressForm({ focus }) {
     for (const draft of store.drafts())
       if (followsDate(draft) && draft.at.key === date) store.replace(draft, redated(draft, day));
     setDate(day);
+  }
+  /** Unsaved figures keep their date. @param {string} day */
+  function proposeDate(day) {
+    if (!store.drafts().some(followsDate)) changeDate(day);
   }
   /** Throws unless everything is saved. */
   async function save() {
@@ -203,7 +207,7 @@ export function ProgressForm({ focus }) {
           ]}
         />
       </div>
-      <Reporting {...{ date, dated, save }} />
+      <Reporting {...{ date, dated, save, proposeDate }} />
     </div>
   );
 }

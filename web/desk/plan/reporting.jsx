@@ -12,7 +12,7 @@ import { usePlan, useTask } from './context.js';
 import { Differences } from './differences.jsx';
 import { DayField, FIRST_DAY } from './forms.jsx';
 import { IssuedList } from './issued.jsx';
-import { missingFromReport } from './period.js';
+import { missingFromReport, reportToReplace } from './period.js';
 import { plannedProjects } from './register.js';
 import { titleOf } from './wording.js';
 
@@ -27,11 +27,12 @@ const omissions = (i18n, today, dated) =>
         `${i18n.t(`strategy_later_${kind}`)} ${joinFacts(...projects.map((one) => titleOf(i18n, one)))}.`,
     );
 
-/** @param {{date: string, dated?: Register, save: () => Promise<void>}} props `save` saves the form */
-export function Reporting({ date, dated, save }) {
+/** @param {{date: string, dated?: Register, save: () => Promise<void>, proposeDate: (day: string) => void}} props `save` saves the form */
+export function Reporting({ date, dated, save, proposeDate }) {
   const { t, i18n, store, register, lang, setLang, download } = usePlan(),
     { busy, problem, run } = useTask(),
     [typed_from, setFrom] = useState(/** @type {string | null} */ (null)),
+    chosen_from = typed_from ?? reportToReplace(register.reports, date)?.from,
     period = dated?.period,
     number = register.reports.length + 1,
     languages = offeredLanguages(register.languages);
@@ -39,7 +40,7 @@ export function Reporting({ date, dated, save }) {
   /** @param {boolean} is_required @returns {Promise<string>} the first day of the period */
   async function prepare(is_required) {
     await save();
-    const from = typed_from ?? (period ?? (await store.read(`date=${date}`)).period)?.from ?? '';
+    const from = chosen_from ?? (period ?? (await store.read(`date=${date}`)).period)?.from ?? '';
     if ((is_required || from) && (from < FIRST_DAY || from > date)) throw new Error(t('strategy_wrong_from'));
     return from;
   }
@@ -76,7 +77,7 @@ export function Reporting({ date, dated, save }) {
           name="report-from"
           label={t('strategy_period_from')}
           max={date}
-          value={typed_from ?? period?.from ?? ''}
+          value={chosen_from ?? period?.from ?? ''}
           onChange={setFrom}
         />
         {languages.length > 1 && <DocumentLanguage languages={languages} value={lang} onChange={setLang} />}
@@ -90,7 +91,7 @@ export function Reporting({ date, dated, save }) {
       <Note text={wordingNote(i18n, register.languages, lang)} />
       <ErrorText>{problem}</ErrorText>
       <Differences title={t('strategy_corrections')} list={period?.corrections ?? []} />
-      <IssuedList title={t('strategy_reports')} list={register.reports} />
+      <IssuedList title={t('strategy_reports')} list={register.reports} onWithdrawn={({ to }) => proposeDate(to)} />
     </>
   );
 }
