@@ -7,6 +7,7 @@ import { joinFacts } from '../components/format.js';
 import { ErrorText } from '../components/text.jsx';
 import { usePlan } from './context.js';
 import { isProgress } from './period.js';
+import { figureInSameUnit } from './typed_target.js';
 import { isWorded, readTyped, typedNumber, valueText } from './typed_value.js';
 
 /** @import {Place} from './register.js' */
@@ -79,10 +80,10 @@ export function PlanField(props) {
     value = store.valueAt(at) ?? fallback,
     shown = draft?.typed ?? (last.value === value ? last.typed : type === 'number' ? typedNumber(i18n, value) : value),
     describe = (/** @type {string} */ one) => valueText(i18n, type, one);
-  /** @param {string} text */
-  function onChange(text) {
+  /** @param {string} text @param {{value: string}} [confirmed] what the user says that it means */
+  function enter(text, confirmed) {
     const typed = rewrite?.(text) ?? text,
-      reading = readTyped(i18n, type, typed, register, units),
+      reading = confirmed ?? readTyped(i18n, type, typed, register, units),
       input = { at, typed, label, hold },
       saved = store.savedAt(at);
     if ('problem' in reading) return store.type({ ...input, ...reading }, []);
@@ -93,13 +94,15 @@ export function PlanField(props) {
     ]);
     return props.onValue?.(reading.value);
   }
+  const unit = units?.[0] ?? '',
+    in_same_unit = unit && draft?.problem ? figureInSameUnit(i18n, shown, register, unit) : undefined;
   const understood = !isWorded(type) && !draft?.problem && describe(value).replace(/\p{Cf}/gu, '') !== shown;
   return (
     <div class="field" data-plan-field={at.field}>
       <TextField
         {...labelling(props)}
         rows={props.rows ?? (type === 'text' ? 5 : undefined)}
-        dir={isWorded(type) ? 'auto' : 'ltr'}
+        dir={isWorded(type) || /\p{L}/u.test(shown) ? 'auto' : 'ltr'}
         placeholder={props.placeholder ?? EXAMPLES[type]}
         hint={joinFacts(
           understood && describe(value),
@@ -108,9 +111,14 @@ export function PlanField(props) {
         )}
         error={draft?.problem}
         value={shown}
-        onChange={onChange}
+        onChange={(text) => enter(text)}
         onBlur={() => store.isSaving() && store.flush()}
       />
+      {in_same_unit && (
+        <ButtonRow
+          list={[{ act: 'same-unit', label: t('strategy_same_unit', { unit }), run: () => enter(shown, in_same_unit) }]}
+        />
+      )}
       <Conflict {...{ at, describe }} />
       {props.children}
     </div>

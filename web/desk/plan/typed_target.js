@@ -88,3 +88,12 @@ export function readAsSameUnit(i18n, typed, register, context) {
   const { unit, ...figure } = meaning;
   return [unit, context.units[0]].every((one) => one && !PERCENT.test(one)) ? figure : undefined;
 }
+
+/**
+ * The same for a reading, which has no bound or remark.
+ * @param {I18n} i18n @param {string} typed @param {Parameters<typeof readTyped>[3]} register @param {string} unit
+ */
+export function figureInSameUnit(i18n, typed, register, unit) {
+  const meaning = readAsSameUnit(i18n, typed, register, { units: [unit] });
+  return meaning && !meaning.bound && !meaning.words ? { value: meaning.value } : undefined;
+}

@@ -17,11 +17,14 @@ export const keyOf = (name) => name.replace(/-/gu, '_');
 /** @param {I18n} i18n @param {string} date a year, month or day, or '' */
 export const whenText = (i18n, date) => (date.length > 4 ? dateText(i18n, date) : inDigits(date, i18n.digits));
 
+/** A text that has only isolates would run from left to right. @param {I18n} i18n */
+const directionMark = ({ dir }) => (dir === 'rtl' ? '\u200f' : '');
+
 /** With all its decimals. @param {I18n} i18n @param {string} value */
 export const numberText = (i18n, value, unit = '') =>
   /^[%٪]$/u.test(unit)
     ? `\u2066${i18n.percent(value)}\u2069`
-    : `\u2066${written(value, i18n.lang, i18n.digits)}\u2069 ${isolated(unit)}`.trim();
+    : `${unit && directionMark(i18n)}\u2066${written(value, i18n.lang, i18n.digits)}\u2069 ${isolated(unit)}`.trim();
 
 /** Without its date. @param {I18n} i18n @param {{value?: string, words?: string}} target @param {Bound} [bound] */
 export function targetText(i18n, { value, words = '' }, bound, unit = '') {

@@ -4,8 +4,9 @@ import { test } from 'node:test';
 
 import { SCHEMA_FILE, TYPES_FILE, registerTypes } from '../../build/register_types.mjs';
 import { printedTexts, textIn, unchangedVersion } from '../../desk/plan/register.js';
-import { readAsSameUnit, readTarget } from '../../desk/plan/typed_target.js';
+import { figureInSameUnit, readAsSameUnit, readTarget } from '../../desk/plan/typed_target.js';
 import { readTyped, typedNumber } from '../../desk/plan/typed_value.js';
+import { numberText } from '../../desk/plan/wording.js';
 
 const REGISTER = { money: 'EUR', limits: { sentence: 400, paragraph: 1300 } };
 const reader = (lang = 'en') => ({ lang, digits: 'latn', t: (key) => key });
@@ -112,4 +113,15 @@ test('the main download is the approved version until the plan or its progress c
   assert.equal(await after({}), 2);
   for (const change of [{ content: 'other' }, { fields: [{ entry: 10 }] }, { version: undefined }])
     assert.equal(await after(change), undefined);
+});
+
+test('a reading in another form of its unit can be confirmed, unless that would lose part of it', () => {
+  const confirmed = (typed) => figureInSameUnit(reader('ar'), typed, REGISTER, 'مزارعين');
+  assert.deepEqual(confirmed('47 مزارعًا'), { value: '47' });
+  for (const typed of ['47%', '< 47 مزارعًا', '47 مزارعًا (تقريبًا)', 'كثير']) assert.equal(confirmed(typed), undefined);
+});
+
+test('in Arabic, a number with a unit runs from right to left', () => {
+  assert.equal(numberText({ ...reader('ar'), dir: 'rtl' }, '800', 'دولار')[0], '\u200f');
+  assert.doesNotMatch(numberText(reader(), '800', 'USD'), /\u200f/u);
 });
