@@ -15,8 +15,11 @@ namespace {
 using nlohmann::json;
 
 json project_row(const disclosure::visible_workshop& of, const plan_project& one, const std::string& money) {
+    std::vector<project_update> timeline = one.timeline;
+    for (project_update& step : timeline)
+        if (!step.news.empty()) step.news = of.with_translations(std::move(step.news));
     json row{{"item", one.item}, {"round", one.round}, {"id", one.id}, {"status", to_text(one.status())},
-        {"timeline", timeline_json(one.timeline)}};
+        {"timeline", timeline_json(timeline)}};
     for (const auto& [name, answer] : {std::pair{"what", &one.what}, {"lead", &one.lead}, {"step", &one.step}}) {
         if (answer->empty()) continue;
         local_text text{{{"", *answer}}};

@@ -33,6 +33,7 @@ test('the finished copy is the stored meeting, verifies, and has keys of its own
   assert.equal(runCommand(['verify', '-', '--key', workshop.log_key], { input: log }).status, 0);
   const story = JSON.parse(read('server/agendas/hebron-story.json'));
   assert.deepEqual({ ...JSON.parse(entriesIn(log)[0]).agenda, title: story.title }, story, 'record it again');
+  assert.match(await (await call(workshop, 'projects')).text(), /"en":\s*"The laboratory opened in November\."/);
 });
 
 test('the terminal has one link, and a restart adds nothing', async (t) => {
