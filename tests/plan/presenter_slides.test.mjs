@@ -2,18 +2,15 @@
 
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { test } from 'node:test';
 
 import { slidesText } from '../documents/office_text.mjs';
+import { png } from '../images/png.mjs';
 import { call } from '../support/http.mjs';
-import { top } from '../support/packages.mjs';
 import { StrategyDay } from './strategy_day.mjs';
 import { unzipped } from './word_file.mjs';
 
-const png = readFileSync(join(top, 'docs/images/projector.png')),
-  hash = createHash('sha256').update(png).digest('hex'),
+const hash = createHash('sha256').update(png).digest('hex'),
   image = { full: hash, small: hash, w: png.readUInt32BE(16), h: png.readUInt32BE(20), alt: 'A chart' };
 
 test('with their notes and pictures, and the text of a missing picture', async (t) => {
