@@ -219,12 +219,15 @@ TEST_CASE("a very large word cloud pauses between counts, but its last ballot an
         R"({"items":[{"id":"priorities","kind":"vote","method":"words","params":{"max_words":500},"results":"live","title":"T"}],"languages":["en"],"sawt":1,"title":"W"})");
     b.open();
     const member_id desk = b.facilitator();
+    std::vector<member_id> voters;  // they join first, because a welcome would start a count
+    while (voters.size() < 7) voters.push_back(b.voter());
     b.count_takes_us = room::counts::slow_us + 1;
     int written = 0;
     const auto write = [&] {
         json ballot;
         for (int i = 0; i < 500; ++i) ballot["words"].push_back("w" + std::to_string(++written));
-        b.casts(b.voter(), "ballot-1", ballot.dump());
+        b.casts(voters.back(), "ballot-1", ballot.dump());
+        voters.pop_back();
         b.flush();
     };
     write();
