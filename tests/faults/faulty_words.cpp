@@ -4,6 +4,7 @@
 //
 // Whoever writes one of the words below brings it about in the room that reads or counts it. The program needs no
 // change, and has no such faults of its own that a test could rely on.
+// The words have an accent, because plain ASCII never reaches the library.
 #include <utf8proc.h>
 
 #include <csignal>
@@ -31,13 +32,13 @@ int deeper(int depth) {
 }
 
 void fail_as(std::string_view word) {
-    if (word == "fault throw") throw std::runtime_error("a rule that throws");
-    if (word == "fault memory") throw std::bad_alloc();
-    if (word == "fault later" && !is_on_a_core()) throw std::runtime_error("a log that cannot be read again");
-    if (word == "fault abort") std::abort();
-    if (word == "fault crash") std::raise(SIGSEGV);
-    if (word == "fault depth") deeper(1 << 30);
-    for (volatile bool goes_on = word == "fault endless"; goes_on;) continue;
+    if (word == "défaut throw") throw std::runtime_error("a rule that throws");
+    if (word == "défaut memory") throw std::bad_alloc();
+    if (word == "défaut later" && !is_on_a_core()) throw std::runtime_error("a log that cannot be read again");
+    if (word == "défaut abort") std::abort();
+    if (word == "défaut crash") std::raise(SIGSEGV);
+    if (word == "défaut depth") deeper(1 << 30);
+    for (volatile bool goes_on = word == "défaut endless"; goes_on;) continue;
 }
 
 }  // namespace

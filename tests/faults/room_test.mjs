@@ -78,7 +78,7 @@ for (const kind of ['throw', 'memory'])
     const broken = await opened(ready, faulty),
       other = await opened(ready, sound);
     assert.equal((await casts(broken.voter, 'leather')).type, 'receipt');
-    assert.equal((await casts(broken.voter, `fault ${kind}`)).close, 4500);
+    assert.equal((await casts(broken.voter, `défaut ${kind}`)).close, 4500);
     await broken.desk.next(isStopped);
     await (await client(ready, faulty, { role: 'voter' })).next(isStopped);
     assert.match(life.stderr, new RegExp(`workshop ${faulty.code} was stopped after an internal error`));
@@ -102,7 +102,7 @@ for (const kind of ['crash', 'abort', 'depth', 'endless'])
     const broken = await opened(ready, faulty),
       other = await opened(ready, sound);
     const receipt = await casts(other.voter, 'leather');
-    await casts(broken.voter, `fault ${kind}`); // without an end: after twenty seconds of processor time
+    await casts(broken.voter, `défaut ${kind}`); // without an end: after twenty seconds of processor time
 
     // The same process, under the same address.
     for (let status = 0; status !== 200;)
@@ -146,7 +146,7 @@ test('a log that has a fault in it harms its downloads and its next start, and n
   const { starts, stops } = hall(t);
   const { life, ready, faulty } = await starts();
   const { voter } = await opened(ready, faulty);
-  assert.equal((await casts(voter, 'fault later')).type, 'receipt');
+  assert.equal((await casts(voter, 'défaut later')).type, 'receipt');
   const log = await get(ready, `/api/workshops/${faulty.code}/log.csv`, faulty.keys.organiser);
   assert.equal(log.status, 500);
   await until('the terminal says so', () => /a download of workshop \d+ could not be created/.test(life.stderr));
