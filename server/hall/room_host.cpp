@@ -396,15 +396,6 @@ void room_host::dismiss(room::member_id who, std::string_view reason, core::lang
         .shared = nullptr});
 }
 
-// Among thousands of phones that ask for tallies on demand, only the projector would get more frequent counts, and a
-// few ballots do not move its bars visibly.
-std::chrono::milliseconds room_host::tick_interval() const {
-    constexpr int phones_per_ms = 100;
-    const int while_voting = std::clamp(
-        static_cast<int>(room_.on_demand_voters()) / phones_per_ms, room::room::moved_tick_ms, room::room::tick_ms);
-    return std::max(std::chrono::milliseconds(room_.has_news() ? while_voting : room::room::tick_ms), rest_);
-}
-
 // At its time: at once where the room was at rest, so that the first ballot is seen as soon as it is kept.
 void room_host::keep_ticking() {
     if (stopping_) return;
@@ -412,7 +403,9 @@ void room_host::keep_ticking() {
     const auto now = std::chrono::steady_clock::now();
     const bool needs_slot = room_.has_news() && !count_slot_;
     if (needs_slot) count_slot_ = counts_of_this_thread.reserve(now, count_cost_);
-    const auto due = std::max({ticked_ + tick_interval(), count_slot_.value_or(now), now});
+    const auto after =
+        std::max(std::chrono::milliseconds(room_.has_news() ? room::room::moved_tick_ms : room::room::tick_ms), rest_);
+    const auto due = std::max({ticked_ + after, count_slot_.value_or(now), now});
     if (ticking_ && !needs_slot && timer_.expiry() <= due) return;
     ticking_ = true;
     timer_.expires_at(due);

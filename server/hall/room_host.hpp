@@ -184,7 +184,6 @@ private:
     void note_look(bool is_fresh);
     void watch_log();
     void note_saving();
-    std::chrono::milliseconds tick_interval() const;
     void keep_ticking();
     void tick();
     void spread_questions();

@@ -47,7 +47,6 @@ struct member {
     bool visiting = false;   // came by HTTP: no socket, one answer
     bool polls = false;      // has no socket either, but is here, and waits for news
     bool is_compact = true;  // as in core::hello
-    bool is_on_demand = false;
     bool wants_item_deltas = false;
     bool wants_questions = false;
     bool is_remote = false;

@@ -39,7 +39,6 @@ member& member_registry::enter(member_id from, const core::hello& says, const st
     fresh.lang = lang;
     fresh.proves = !says.proof.empty() || says.secretly;
     fresh.is_compact = says.is_compact;
-    fresh.is_on_demand = says.is_on_demand;
     fresh.wants_item_deltas = says.wants_item_deltas;
     fresh.is_remote = says.is_remote;
     fresh.wants_questions = says.wants_questions && says.as == role::voter;
@@ -228,7 +227,6 @@ void member_registry::tell_walls() {
 void member_registry::count_in(member_id id, member& who) {
     if (who.as != role::voter || who.visiting) return;
     if (!who.is_compact) ++full_voters_;
-    if (who.is_on_demand) ++on_demand_voters_;
     if (!cut_off_.empty()) cut_off_.erase(who.participant);
     const item_state* on = watch();
     present& here = connected_[who.participant];
@@ -248,7 +246,6 @@ void member_registry::count_in(member_id id, member& who) {
 void member_registry::count_out(member_id id, const member& who) {
     if (who.as != role::voter || who.visiting) return;
     if (!who.is_compact) --full_voters_;
-    if (who.is_on_demand) --on_demand_voters_;
     const auto found = connected_.find(who.participant);
     if (found == connected_.end()) return;
     std::erase(found->second.sockets, id);

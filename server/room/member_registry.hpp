@@ -24,7 +24,6 @@ public:
 
     bool empty() const { return members_.empty(); }
     bool has_full_voters() const { return full_voters_ > 0; }  // voters who did not ask for compact messages
-    std::size_t on_demand_voters() const { return on_demand_voters_; }
     member* find(member_id id);
     member& at(member_id id) { return members_.at(id); }
     std::unordered_map<member_id, member, key_hash>& all() { return members_; }
@@ -106,7 +105,6 @@ private:
     std::map<member_id, core::screen_size> walls_;
     std::map<member_id, disclosure::work_report> work_;
     std::size_t full_voters_ = 0;
-    std::size_t on_demand_voters_ = 0;
     core::presence here_;  // participants
     other_nodes others_;
     core::round_id watched_;                                   // the current round of the item on the stage

@@ -136,8 +136,6 @@ public:
     // Ballots have been counted since the last tick.
     bool has_news() const { return broadcaster_.has_news(); }
 
-    std::size_t on_demand_voters() const { return members_.on_demand_voters(); }
-
 private:
     member* admit(member_id from, const core::hello& says, std::int64_t now_ms);
     void send_away(member_id who, std::string_view reason, core::language in);
