@@ -11,9 +11,10 @@ const RELEASES = join(top, 'tests/releases/data');
 /** Of a release's data folder, the workshop with the features that it added. */
 function releaseMeeting(file) {
   const version = file.replace('.json', ''),
-    { strategy, meeting, tied_day, features, workshop } = JSON.parse(readFileSync(join(RELEASES, file))),
-    { code } = strategy?.day ?? meeting ?? tied_day ?? features?.day ?? workshop;
-  return { name: `release_${version}`, archive: join(RELEASES, `${version}.tar.gz`), code };
+    { planning, strategy, meeting, tied_day, features, workshop } = JSON.parse(readFileSync(join(RELEASES, file))),
+    { code } = planning?.plan ?? strategy?.day ?? meeting ?? tied_day ?? features?.day ?? workshop,
+    editions = planning && { version_1: 'strategy.docx?version=1', report_1: 'progress.docx?report=1' };
+  return { name: `release_${version}`, archive: join(RELEASES, `${version}.tar.gz`), code, editions };
 }
 
 async function recordedMeeting(name) {

@@ -18,6 +18,7 @@ import { assertFeatures } from '../releases/features.mjs';
 import { assertTiedDay } from '../releases/features_0_4.mjs';
 import { assertMeeting } from '../releases/features_0_5.mjs';
 import { assertStrategy } from '../releases/features_0_6.mjs';
+import { assertPlanning } from '../releases/features_0_7.mjs';
 import { writeAgenda } from '../support/agenda.mjs';
 import { get } from '../support/http.mjs';
 import { need } from '../support/packages.mjs';
@@ -164,7 +165,7 @@ describe('an operator', () => {
         { address } = await database(),
         kept = (ending) => readFileSync(inTree(`tests/nodes/earlier/${name.replace('.sql.gz', ending)}`)),
         entries = String(gunzipSync(kept('.sql.jsonl.gz'))),
-        { checkCodes, logKey, keys, features, tiedDay, meeting, strategy } = JSON.parse(kept('.sql.json'));
+        { checkCodes, logKey, keys, features, tiedDay, meeting, strategy, planning } = JSON.parse(kept('.sql.json'));
       chmodSync(path, 0o755);
       writeFileSync(join(path, 'dump.sql'), gunzipSync(kept('.sql.gz')));
       await tool('psql', '-Xq', '-v', 'ON_ERROR_STOP=1', '-f', join(path, 'dump.sql'), address);
@@ -177,6 +178,7 @@ describe('an operator', () => {
       if (tiedDay) await assertTiedDay(node.ready, tiedDay);
       if (meeting) await assertMeeting(node.ready, meeting);
       if (strategy) await assertStrategy(node.ready, strategy);
+      if (planning) await assertPlanning(node.ready, planning);
 
       const desk = await deskAt(t, node);
       for (const item of ['open', 'open-secret']) {

@@ -18,6 +18,7 @@ import { assertFeatures, read } from './features.mjs';
 import { assertTiedDay } from './features_0_4.mjs';
 import { assertMeeting, meetingContent } from './features_0_5.mjs';
 import { assertStrategy } from './features_0_6.mjs';
+import { assertPlanning, PLANNING_WORKSHOPS } from './features_0_7.mjs';
 
 const recorded = fileURLToPath(new URL('data', import.meta.url));
 
@@ -41,12 +42,14 @@ for (const { version, expected } of releases)
       (expected.features ? 2 : 0) +
       (expected.tied_day ? 1 : 0) +
       (expected.meeting ? 2 : 0) +
-      (expected.strategy ? 2 : 0);
+      (expected.strategy ? 2 : 0) +
+      (expected.planning ? PLANNING_WORKSHOPS.length : 0);
     assert.equal(server.ready.workshops.length, 1 + others);
     if (expected.features) await assertFeatures(server.ready, expected.features);
     if (expected.tied_day) await assertTiedDay(server.ready, expected.tied_day);
     if (expected.meeting) await assertMeeting(server.ready, expected.meeting);
     if (expected.strategy) await assertStrategy(server.ready, expected.strategy);
+    if (expected.planning) await assertPlanning(server.ready, expected.planning);
     if (expected.online_url)
       assert.equal((await (await admin(server.ready, 'online')).json()).unconfirmed_url, expected.online_url);
     assert.equal(await server.get('checkpoint'), expected.checkpoint);
@@ -108,6 +111,10 @@ for (const { version, expected } of releases.filter((one) => one.expected.tied_d
     if (expected.strategy) {
       for (const name of ['strategy', 'assembly']) assert.equal((await opened(first, name)).outcome, 'added');
       await assertStrategy(first.ready, expected.strategy);
+    }
+    if (expected.planning) {
+      for (const name of PLANNING_WORKSHOPS) assert.equal((await opened(first, name)).outcome, 'added');
+      await assertPlanning(first.ready, expected.planning, { imported: true });
     }
 
     assert.equal((await opened(second, 'encrypted', { passphrase: expected.passphrase })).outcome, 'added');

@@ -13,6 +13,7 @@ import { recordFeatures } from './features.mjs';
 import { recordTiedDay } from './features_0_4.mjs';
 import { recordMeeting } from './features_0_5.mjs';
 import { recordStrategy } from './features_0_6.mjs';
+import { PLANNING_WORKSHOPS, recordPlanning } from './features_0_7.mjs';
 
 const beside = (ending) => fileURLToPath(new URL(`data/${process.argv[2]}${ending}`, import.meta.url));
 const pick = (index) => 'aabac'[index % 5];
@@ -60,6 +61,7 @@ const expected = {
   tied_day: await recordTiedDay(server.ready),
   meeting: await recordMeeting(server.ready),
   strategy: await recordStrategy(server.ready),
+  planning: await recordPlanning(server.ready),
   passphrase: 'عبارة تجريبية',
   online_url: 'https://vote.example.org',
 };
@@ -72,6 +74,8 @@ writeFileSync(join(path, 'survey.sawt'), await save(server.ready, expected.featu
 writeFileSync(join(path, 'meeting.sawt'), await save(server.ready, expected.meeting.code));
 writeFileSync(join(path, 'strategy.sawt'), await save(server.ready, expected.strategy.day.code));
 writeFileSync(join(path, 'assembly.sawt'), await save(server.ready, expected.strategy.assembly.code));
+for (const name of PLANNING_WORKSHOPS)
+  writeFileSync(join(path, `${name}.sawt`), await save(server.ready, expected.planning[name].code));
 await server.end('SIGTERM');
 writeFileSync(beside('.json'), `${JSON.stringify(expected, null, 2)}\n`);
 const members = ['data', ...readdirSync(path).filter((name) => name.endsWith('.sawt'))];
