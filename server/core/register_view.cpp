@@ -18,7 +18,11 @@ public:
     using json = nlohmann::json;
 
     register_writer(const disclosure::visible_workshop& of, const plan_query& query)
-        : of_(of), all_(of.plan_history()), plan_(of.plan_with_content(query)), utc_offset_(query.utc_offset) {}
+        : of_(of), all_(of.plan_history()), plan_(of.plan_with_content(query)), utc_offset_(query.utc_offset) {
+        // A version or an issued report keeps the time zone in which it was recorded.
+        if (plan_.is_version) utc_offset_ = plan_.version->utc_offset;
+        if (plan_.period && plan_.period->issued) utc_offset_ = plan_.period->issued->utc_offset;
+    }
 
     json write(const std::string& today) const {
         json all{{"money", plan_.money}, {"strategy", view(plan_.added)}, {"objectives", objectives()}};
