@@ -99,6 +99,10 @@ inEachEngine('the desk', (place) => {
     await desk.presses('close');
     await desk.sees('that the console asks first', () => !!document.querySelector('[data-act="cancel-close"]'));
     await desk.presses('close');
+    await desk.sees('two choices that look alike', () => {
+      const [counted, listed] = ['counted', 'listed'].map((by) => document.querySelector(`[data-act="close-${by}"]`));
+      return !!counted && counted.className === listed.className;
+    });
     await desk.click('[data-act="close-listed"]');
     await desk.seesStatus('closed');
     assert.equal(Number((await running.results()).items[0].rounds[0].result.decision.of), 2);

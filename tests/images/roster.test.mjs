@@ -183,5 +183,7 @@ test('the documents count those who were checked in and used no card, unless the
     [1, 2, 3, 4].map((card) => ({ card, name: 'Name', proxy: 'Proxy', present: card === 2 || card === 3 })),
   );
   for (const text of await texts()) assert.match(text, /Of those present, by proxy: 2\b/, 'neither revoked nor absent');
+  await desk.act('revoke', { card: 1 });
+  for (const text of await texts()) assert.match(text, /by proxy: 2\b/, 'revoked after voting');
   for (const text of await texts()) assert.doesNotMatch(text, /Also present/);
 });

@@ -109,8 +109,9 @@ std::uint64_t chronicle::present_by_proxy() const {
     std::uint64_t people = 0;
     for (const auto& [number, holder] : card_holders_) {
         const voting_card* card = state_.cards().find(number);
-        if (!holder.has_proxy || card == nullptr || card->is_revoked) continue;
-        if (holder.is_checked_in || card->claimed_at != 0 || card->is_on_paper) ++people;
+        if (!holder.has_proxy || card == nullptr) continue;
+        // Revoking a card does not undo the part that it took in the meeting.
+        if (card->claimed_at != 0 || (!card->is_revoked && (holder.is_checked_in || card->is_on_paper))) ++people;
     }
     return people;
 }

@@ -16,19 +16,19 @@ export function attendeesOf({ cards, rows }) {
 export const isPresent = ({ claimed_at, on_paper, row }) =>
   claimed_at !== undefined || on_paper === true || row?.present === true;
 
-/** Those who are present and may vote. @param {Attendee[]} attendees */
-export const presentAmong = (attendees) => attendees.filter((one) => one.state !== 'revoked' && isPresent(one));
-
 /**
- * How many the list shows as present and how many a vote would count, or null if they agree. A list without ticks does not
- * contradict a higher head count. @param {Attendee[]} attendees
+ * Valid cards that are `in_use`, `listed` as present, or neither but held by `proxies`. A `lapsed` card was claimed, and is out of
+ * use since it was revoked or reissued. @param {Attendee[]} attendees
  */
-export function differingAttendance(attendees, head_count = 0) {
-  const present = presentAmong(attendees),
-    in_use = present.filter(({ state, on_paper }) => state === 'claimed' || on_paper).length,
-    listed = present.length,
-    counted = head_count || in_use;
-  return listed > counted || (listed < counted && listed > in_use) ? { listed, counted } : null;
+export function listTotals(attendees) {
+  const valid = attendees.filter(({ state }) => state !== 'revoked'),
+    in_use = new Set(valid.filter(({ state, on_paper }) => state === 'claimed' || on_paper));
+  return {
+    in_use: in_use.size,
+    listed: valid.filter(isPresent).length,
+    proxies: valid.filter((one) => one.row?.proxy && !isPresent(one)).length,
+    lapsed: attendees.filter((one) => one.claimed_at !== undefined && !in_use.has(one)).length,
+  };
 }
 
 /** @param {Pick<Desk, 'i18n' | 'state'>} desk @param {string | undefined} id @param {string} [lang] */

@@ -4,7 +4,7 @@ import { useRef, useState } from 'preact/hooks';
 import { useDesk } from '../components/context.js';
 import { showDialog } from '../components/dialog.jsx';
 import { Checkbox, TextField } from '../components/fields.jsx';
-import { Status } from '../components/text.jsx';
+import { Note, Status } from '../components/text.jsx';
 import { attendeesOf, findAttendees, groupName, isPresent } from './attendees.js';
 import { CardDialog } from './card_dialog.jsx';
 import { Table, TextCells } from './table.jsx';
@@ -39,6 +39,7 @@ export function CheckIn({ list, onError }) {
   return (
     <div class="field-stack">
       <TextField name="search" type="search" label={t('cards_search')} value={query} onChange={setQuery} />
+      {!desk.state.workshop?.self_paced && <Note text={t('cards_leavers')} />}
       <Table headings={HEADINGS}>
         {found.slice(0, ROWS_SHOWN).map((attendee) => {
           const { card, state, row } = attendee;

@@ -1,7 +1,7 @@
-// Keeps `room.checked_in`, the number present on the participant list. The list is outside the log, so no message carries it.
+// Keeps `room.checked_in`, the totals of the participant list. The list is outside the log, so no message carries it.
 
 import { ROOM, WELCOME } from '../../shared/wire.js';
-import { attendeesOf, presentAmong } from './attendees.js';
+import { attendeesOf, listTotals } from './attendees.js';
 import { createCardList } from './card_list.js';
 
 /** Another console may be checking people in at the door. */
@@ -11,15 +11,16 @@ const REFRESH_MS = 10_000;
 
 /** @param {Desk} desk @param {(message: Message) => void} dispatch */
 export function createCheckedIn(desk, dispatch) {
-  /** @type {number | undefined} */
+  /** @type {ReturnType<typeof listTotals> | undefined} */
   let checked_in;
   let last_open = '',
     due_at = 0;
 
   /** @param {Parameters<typeof attendeesOf>[0]} loaded */
   function count(loaded) {
-    checked_in = presentAmong(attendeesOf(loaded)).length;
-    if (checked_in !== desk.state.room.checked_in) dispatch({ ...desk.state.room, type: ROOM, checked_in });
+    checked_in = listTotals(attendeesOf(loaded));
+    if (JSON.stringify(checked_in) !== JSON.stringify(desk.state.room.checked_in))
+      dispatch({ ...desk.state.room, type: ROOM, checked_in });
   }
 
   /** @type {import('./card_list.js').CardList} */

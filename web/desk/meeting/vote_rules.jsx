@@ -1,6 +1,6 @@
 // The rules that a decision is held under, in the editor and in Present.
 
-import { electorateOf, peopleNeeded, quorumCount } from '../../shared/electorate.js';
+import { peopleNeeded, quorumCount } from '../../shared/electorate.js';
 import { secrecyOf } from '../../shared/secrecy.js';
 import { Button } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
@@ -8,7 +8,7 @@ import { joinFacts } from '../components/format.js';
 import { Note } from '../components/text.jsx';
 import { build, withValue } from '../prepare/item_draft.js';
 import { useDraft } from '../prepare/text_field.jsx';
-import { checkedIn } from '../state/turnout.js';
+import { attendanceAt, figureWords } from '../state/attendance.js';
 import { MeetingButton } from './meeting_dialog.jsx';
 import { hasRules, isDecision, overridesOf, underMeeting } from './rules.js';
 
@@ -74,22 +74,18 @@ export function DraftRules({ draft }) {
 /** Connections are a poor count of the room, so the chair sees the number in time to correct it. @param {{vote: Item, voted: number}} props */
 function ThosePresent({ vote, voted }) {
   const { t, state } = useDesk(),
-    { room, workshop } = state,
     { majority, majority_rule, majority_of } = vote.params ?? {};
   if (!majority || majority_of !== 'present') return null;
-  const connected = room.item === vote.id ? (room.here ?? room.connected) : room.connected,
-    known = workshop?.head_count || (room.cards ? (room.people ?? room.voters) : connected),
-    of = Math.max(voted, Math.min(known, electorateOf(state, vote) ?? known)),
-    listed = Math.min(checkedIn(state), electorateOf(state, vote) ?? Infinity);
+  const { counted, disputed } = attendanceAt(state, vote, { voted });
   const needs = (/** @type {number} */ total) => ({
     of: total,
     needed: peopleNeeded(majority, total, majority_rule !== 'at_least'),
   });
   return (
     <div class="stack gap-1 small" data-part="present">
-      <b>{t('present_needs', needs(of))}</b>
-      {listed > of && <b class="late">{t('present_listed_needs', needs(listed))}</b>}
-      {!workshop?.head_count && <p class="late">{t('present_uncounted')}</p>}
+      <b>{t('present_needs', needs(counted.count))}</b>
+      {disputed && <b>{t('present_listed_needs', needs(disputed.count))}</b>}
+      {!state.workshop?.head_count && <p class="late">{t('present_uncounted')}</p>}
       <MeetingButton />
     </div>
   );
@@ -100,11 +96,12 @@ export function QuorumStatus({ vote, voted }) {
   const { t, state } = useDesk(),
     quorum = quorumCount(state, vote),
     is_waiting = vote.status === 'waiting',
-    count = is_waiting ? state.room.connected : voted,
+    { present } = attendanceAt(state, vote, { voted }),
+    count = is_waiting ? present.count : voted,
     missing = (quorum?.needed ?? 0) - count;
   if (vote.status === 'closed') return null;
   const status = is_waiting
-    ? t(missing > 0 ? 'quorum_short' : 'quorum_enough', { count })
+    ? t(missing > 0 ? 'quorum_short' : 'quorum_enough', { present: figureWords({ t }, present) })
     : t(missing > 0 ? 'quorum_missing' : 'quorum_met', { count: missing });
   return (
     <>

@@ -9,7 +9,8 @@ import { tallyOf } from '../../shared/store.js';
 import { useDesk } from '../components/context.js';
 import { Meter, Note, UserText } from '../components/text.jsx';
 import { QuorumStatus } from '../meeting/vote_rules.jsx';
-import { checkedIn, missingWords, turnoutOf } from '../state/turnout.js';
+import { cardCounts, figureWords } from '../state/attendance.js';
+import { missingWords, turnoutOf } from '../state/turnout.js';
 import { viewedRound } from '../state/ui.js';
 import { verbOf } from '../state/verbs.js';
 
@@ -46,19 +47,33 @@ export function Turnout({ vote }) {
             {t('frozen_now')} · {since > 0 ? t('since', { n: since }) : t('since_none')}
           </p>
         )}
-        {room.cards && checkedIn(state) > (room.cards.present ?? room.cards.claimed) && (
-          <Note class="small" data-part="checked-in" text={t('present_listed', { count: checkedIn(state) })} />
-        )}
-        {room.cards && (
-          <Note
-            class="small"
-            data-part="cards"
-            text={t('cards_in_use', { ...room.cards, claimed: room.cards.present ?? room.cards.claimed })}
-          />
-        )}
+        <Attendance />
       </div>
       {is_secret && <Note data-part="unrecorded" text={t('secret_groups')} />}
       <Groups vote={is_secret || isByTables(vote) || vote?.status === 'waiting' ? null : vote} />
+    </>
+  );
+}
+
+/** Each count of the room, under its own name. */
+function Attendance() {
+  const { t, i18n, state } = useDesk(),
+    head_count = state.workshop?.head_count ?? 0,
+    cards = cardCounts(state),
+    listed = cards ? Math.max(cards.listed, cards.in_use) : 0;
+  return (
+    <>
+      {head_count > 0 && <Note class="small" text={figureWords(i18n, { count: head_count, by: 'head_count' })} />}
+      {cards && listed !== (head_count || cards.in_use) && (
+        <Note class="small" data-part="checked-in" text={figureWords(i18n, { count: listed, by: 'list' })} />
+      )}
+      {cards && (
+        <Note
+          class="small"
+          data-part="cards"
+          text={t('cards_in_use', { ...state.room.cards, claimed: cards.in_use })}
+        />
+      )}
     </>
   );
 }

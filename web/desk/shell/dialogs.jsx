@@ -44,7 +44,7 @@ export function createDialogs(desk) {
     teller: (item) => openTeller(desk, item),
     paperOnly: keepingPlan((item) => askForPaperOnly(desk, item)),
     unfinishedPiles: (item) => askAboutPiles(desk, item),
-    thosePresent: (item) => checkThosePresent(desk, () => desk.commands.sendClose(item)),
+    thosePresent: (item) => checkThosePresent(desk, item, () => desk.commands.sendClose(item)),
     startSurvey: opening(StartDialog),
     endSurvey: opening(EndDialog),
     useSurvey: () => openUseDialog(desk),

@@ -8,9 +8,10 @@ import { isPaperOnly } from '../../shared/paper.js';
 import { isByTables } from '../../shared/projects.js';
 import { tallyOf } from '../../shared/store.js';
 import { progressOf, tablesOf } from '../projects/model.js';
+import { attendanceAt } from './attendance.js';
 import { verbOf } from './verbs.js';
 
-/** @typedef {{voted: number, of: number, here: boolean, present?: number, incomplete?: number, cut_off?: number, tablet?: number, papers?: number, channels?: import('../../shared/wire.js').Channels}} Turnout here: of those who are here now; present: how many those are, where `of` is a fixed electorate; incomplete: projects with gaps; cut_off: online participants who cannot vote; tablet: people who used the shared tablet before and have not in this round; papers: those of the missing who vote on paper */
+/** @typedef {{voted: number, of: number, here: boolean, present?: number, incomplete?: number, cut_off?: number, tablet?: number, papers?: number, proxies?: number, uncounted?: number, by_head_count?: boolean, channels?: import('../../shared/wire.js').Channels}} Turnout here: of those who are here now; present: how many those are, where `of` is a fixed electorate; incomplete: projects with gaps; cut_off: online participants who cannot vote; tablet: people who used the shared tablet before and have not in this round; papers: those of the missing who vote on paper; proxies, uncounted: as in Attendance */
 
 /** The shared tablet's users have no connection to count, so its busiest round says how many they are. @param {Item[]} items */
 const tabletUsers = (items) =>
@@ -29,9 +30,6 @@ function awaitedOnTablet(state, item) {
   const expected = tabletUsers(items.filter(hasPaperBallot)) + (hasPaperBallot(item) ? 0 : on_paper);
   return Math.min(expected - done, present - (tally?.ballots ?? 0));
 }
-
-/** Those who are ticked as present or use their card. The list may be a few seconds older than the cards. @param {State} state */
-export const checkedIn = ({ room }) => (room.cards ? Math.max(room.checked_in ?? 0, room.cards.present ?? 0) : 0);
 
 /** Projects that the facilitator types are not ballots. @param {State} state @param {Item} item @param {number} round */
 const tablesWithProjects = (state, item, round) =>
@@ -58,20 +56,26 @@ export function turnoutOf(state, item, round = item.round) {
   const could = is_growing && round === item.round ? people : (tally?.voters ?? people);
   const papers = round === item.round ? awaitedPapers(state, item) : 0,
     expected = papers > 0 ? Math.max(voted, room.here ?? 0) + papers : room.here;
-  const present = countsEveryone(state, item) ? people : expected;
   const entitled = item.status !== 'closed' && round === item.round ? electorateOf(state, item) : null,
-    of = entitled ?? (here ? Math.max(voted, present ?? 0) : is_growing ? Math.max(voted, could) : could);
+    is_formal = here && (entitled !== null || item.params?.majority_of === 'present'),
+    // In a paper-only round, `room.here` is everyone who ever joined.
+    attendance = is_formal ? attendanceAt(state, item, { voted, ...(isPaperOnly(item) && { devices: 0 }) }) : null,
+    by_head_count = attendance?.present.by === 'head_count',
+    seen = by_head_count ? 0 : countsEveryone(state, item) ? people : (expected ?? 0),
+    present = Math.max(seen, attendance?.present.count ?? 0),
+    of = entitled ?? (here ? Math.max(voted, present) : is_growing ? Math.max(voted, could) : could);
   const { incomplete } = progressOf(state, item, round),
     cut_off =
       here && !isPaperOnly(item) ? Object.values(room.cut_off ?? {}).reduce((sum, people) => sum + people, 0) : 0;
   const awaits_tablet =
       item.status === 'open' && round === item.round && !is_growing && !isByTables(item) && !isPaperOnly(item),
-    tablet = awaits_tablet ? awaitedOnTablet(state, item) : 0;
+    tablet = awaits_tablet ? Math.min(awaitedOnTablet(state, item), by_head_count ? attendance.awaited : Infinity) : 0;
   return {
     voted,
     of,
     here: here && entitled === null,
-    ...(here && entitled !== null ? { present: Math.max(present ?? 0, Math.min(checkedIn(state), entitled)) } : {}),
+    ...(here && entitled !== null ? { present } : {}),
+    ...(attendance && { proxies: attendance.proxies, uncounted: attendance.uncounted, by_head_count }),
     ...(incomplete > 0 ? { incomplete } : {}),
     ...(cut_off > 0 ? { cut_off } : {}),
     ...(tablet > 0 ? { tablet } : {}),
@@ -85,20 +89,24 @@ export const turnoutWords = (i18n, item, { voted, of, here }) =>
   i18n.t(verbOf(item, here ? 'voted_here' : 'voted_of'), { voted, voters: of });
 
 /** Also true before the first ballot. @param {Turnout} turnout */
-export const isAnyoneMissing = ({ voted, of, present = of, incomplete, cut_off, tablet, papers }) =>
-  voted === 0 || voted < present || Boolean(incomplete || cut_off || tablet || papers);
+export const isAnyoneMissing = ({ voted, of, present = of, incomplete, cut_off, tablet, papers, proxies, uncounted }) =>
+  voted === 0 || voted < present || Boolean(incomplete || cut_off || tablet || papers || proxies || uncounted);
 
 /** How many are still missing, in words. @param {I18n} i18n @param {Item} item @param {Turnout} turnout */
-export function missingWords(i18n, item, { voted, of: all, present, incomplete, cut_off, tablet, papers }) {
+export function missingWords(i18n, item, turnout) {
+  const { voted, of: all, present, incomplete, cut_off, tablet, papers, proxies, uncounted, by_head_count } = turnout;
   const of = present ?? all; // nobody waits for those who stayed away
   const waiting = [
     of > voted && i18n.t(verbOf(item, 'not_yet'), { n: of - voted }),
+    proxies && i18n.t('proxies_waiting', { count: proxies }),
+    uncounted && i18n.t('beyond_head_count', { count: uncounted }),
     papers && i18n.t('paper_waiting', { count: papers }),
     tablet && i18n.t('tablet_waiting', { count: tablet }),
     cut_off && i18n.t('online_waiting', { count: cut_off }),
   ].filter(Boolean);
   if (waiting.length > 0) return waiting.join(' · ');
   if (incomplete) return i18n.t('projects_incomplete', { n: incomplete });
+  if (by_head_count) return i18n.t('head_count_voted');
   if (of > 0 && voted < all && !isByTables(item)) return i18n.t('all_connected_voted');
   return of > 0 ? i18n.t(verbOf(item, 'all_voted')) : i18n.t('nobody_here');
 }

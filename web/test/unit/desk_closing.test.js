@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { differingAttendance } from '../../desk/cards/attendees.js';
 import { removeOptionsCommand } from '../../desk/ideas/remove_options.js';
 import { reopen } from '../../desk/present/actions.js';
 import { itemToReturnTo } from '../../desk/present/next_step.js';
@@ -124,30 +123,24 @@ test('named and ranked votes wait for the holders of paper cards', () => {
     }
 });
 
-test('a decision waits for everyone who is checked in, connected or not', () => {
+test('a decision waits for everyone who is checked in, or for the head count', () => {
   const item = vote({ decides: true }),
     i18n = { t: (key, values) => values?.n ?? key };
-  for (const [present, checked_in, expected] of [
-    [25, 30, [true, '5']],
-    [27, 25, [true, '2']],
-    [25, 25, [false, 'all_connected_voted']],
+  for (const [present, checked_in, expected, head_count, here = 25] of [
+    [25, { listed: 30 }, [true, '5']],
+    [27, { listed: 25 }, [true, '2']],
+    [25, { listed: 25 }, [false, 'all_connected_voted']],
+    [25, { listed: 25, proxies: 1 }, [true, 'proxies_waiting']],
+    [30, { listed: 30 }, [false, 'head_count_voted'], 25],
+    [30, { listed: 30 }, [true, '2'], 27],
+    [30, { listed: 30 }, [true, 'beyond_head_count'], 25, 27],
   ]) {
-    const room = { item: 'v', voters: 25, connected: 25, here: 25, checked_in, cards: { valid: 40, present } },
-      state = stateOf([item], STAGE, { room, tallies: { 'v/1': { ballots: 25 } }, workshop: { admission: 'cards' } });
+    const room = { item: 'v', voters: 25, connected: 25, here, checked_in, cards: { valid: 40, present } },
+      state = stateOf([item], STAGE, {
+        room,
+        tallies: { 'v/1': { ballots: 25 } },
+        workshop: { admission: 'cards', head_count },
+      });
     assert.deepEqual([asksBeforeClosing(state, item), closingWarning(i18n, state, item)], expected);
   }
-});
-
-test('the participant list disputes the number present if it has ticks or more people', () => {
-  const row = { present: true },
-    used = [{ state: 'claimed', claimed_at: 1 }, { on_paper: true }, { state: 'revoked', row }, { state: 'unclaimed' }],
-    ticked = [...used, { state: 'unclaimed', row }];
-  assert.deepEqual(
-    [0, 1, 5].map((count) => differingAttendance(used, count)?.counted),
-    [undefined, 1, undefined],
-  );
-  assert.deepEqual(
-    [0, 3, 5].map((count) => differingAttendance(ticked, count)?.counted),
-    [2, undefined, 5],
-  );
 });
