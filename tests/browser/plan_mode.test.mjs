@@ -187,6 +187,12 @@ inEachEngine('the Plan mode', (place) => {
       (await fetch(document.querySelector('[data-act="open-plan"]').pathname)).text(),
     );
     assert.match(page, /Sample a/u);
+
+    await opensSection(desk, 'strategy');
+    await desk.fills(field('target'), '12 companies');
+    await desk.click('[data-act="same-unit"]');
+    await approves(desk, { body: 'Sample board', date: '2025-01-15' });
+    assert.equal((await registerOf(day, '?version=1')).strategy.indicators[0].targets[0].value, '12');
   });
 
   test('the downloaded plan is approved, revised with reasons, and reported on for a period that has ended', async (t) => {
@@ -214,10 +220,15 @@ inEachEngine('the Plan mode', (place) => {
     await revises(desk, 'target', '15', { reason: 'The laboratory opened late', from: '2025-05-03' });
     await desk.click('[data-act="add-funding"]');
     await fill(desk, 'funder', 'Sample fund');
-    await fill(desk, 'amount', '60000');
+    await fill(desk, 'amount', '59000');
     await desk.picks(field('committed'), 'on');
     await desk.click('[data-act="date-funding"]');
     await desk.fills('[data-field="funding-from"]', '2025-06-01');
+    await desk.click('[data-act="funding-date-save"]');
+    await seesCount(desk, '[data-form="funding-date"]', 0);
+    await fill(desk, 'amount', '60000');
+    await desk.seesTextIn('body', 'Before that, they count');
+    await desk.click('[data-act="correct-funding"]');
     await desk.click('[data-act="funding-date-save"]');
     await seesCount(desk, '[data-form="funding-date"]', 0);
     assert.equal((await projectIn('')).sources[0].committed_on, '2025-06-01');

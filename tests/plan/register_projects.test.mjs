@@ -97,3 +97,47 @@ test('the Arabic report calls money that is not yet raised a funding gap', async
   const text = wordText(await day.file('progress.docx?lang=ar')).replace(/\p{Cf}/gu, '');
   assert.match(text, /الفجوة التمويلية: 500,000/u);
 });
+
+test('funding has the day from which reports count its present amount', async (t) => {
+  const day = await plannedDay(t),
+    project = async (query) => titled(await readRegister(day.running, query), 'Solar roofs'),
+    row = { subject: (await project()).id, funding: 'a' },
+    set = (values, more) => record(day.running, { changes: changesOf(row, values), ...more }),
+    state = async () => [
+      (await project()).sources[0].committed_on,
+      (await project('date=2024-12-31')).funding.committed,
+    ];
+  await day.calendar.turnTo('2025-01-01', day);
+  await set({ amount: '12000', committed: 'on' }, { from: '2024-11-10' });
+  await set({ amount: '12500' });
+  assert.deepEqual(await state(), ['2025-01-01', '12000']);
+  await set({ amount: '12000' });
+  assert.deepEqual(await state(), ['2024-11-10', '12000']);
+  await set({ amount: '12500' }, { from: '2024-11-10' });
+  assert.deepEqual(await state(), ['2024-11-10', '12500']);
+  await set({ amount: '13000' });
+  await record(day.running, { approve: { number: 1, body: 'Sample board', date: '2024-10-01' } });
+  assert.deepEqual(await state(), ['2024-10-01', '13000']);
+  await record(day.running, { withdraw: { version: 1 }, reason: 'Sample reason' });
+  assert.deepEqual(await state(), ['2025-01-01', '12500']);
+});
+
+test('a milestone is called late only if it was reported as not reached when it was due', async (t) => {
+  const day = await plannedDay(t),
+    set = (place, values) =>
+      record(day.running, { changes: changesOf({ subject: 'strategy', indicator: 'a', ...place }, values) }),
+    note = async () =>
+      wordText(await day.file('progress.docx?lang=en'))
+        .replace(/\p{Cf}/gu, '')
+        .match(/After the deadline|Reached by \d+\s\w+/u)?.[0];
+  await set({}, { name: 'Sample licence', kind: 'milestone' });
+  await set({ key: '0' }, { target_words: 'Granted', target_date: '2023-11' });
+  await set({ key: '2023-11-29' }, { reached: 'off' });
+  await set({ key: '2023-12-31' }, { reached: 'on' });
+  assert.equal((await readRegister(day.running)).totals.targets_met, 1);
+  assert.match(await note(), /Reached by 31\sDecember/u);
+  await set({ key: '2023-11-30' }, { reached: 'off' });
+  assert.equal(await note(), 'After the deadline');
+  await set({ key: '2023-11-30' }, { reached: 'on' });
+  assert.equal(await note(), undefined);
+});

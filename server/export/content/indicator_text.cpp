@@ -5,6 +5,7 @@
 #include "server/export/content/strategy_parts.hpp"
 #include "server/export/html.hpp"
 #include "server/export/words.hpp"
+#include "server/record/plan/dates.hpp"
 
 #include <array>
 
@@ -75,12 +76,18 @@ std::string distance_text(const voice& in, const std::optional<rational>& share)
     return *share < 0 ? std::string(in(words::indicator_setback)) : in.percent(to_percent(*share));
 }
 
+// A reading says by when a milestone was reached. Only a "not yet" at or after the deadline shows that it was late.
 std::string late_milestone_note(const voice& in, const plan_indicator& of, const indicator_assessment& against) {
     if (of.kind != indicator_kind::milestone || against.verdict != indicator_verdict::met || !against.target ||
         !of.latest)
         return {};
     const std::string& due = against.target->date;
-    return of.latest->date.substr(0, due.size()) > due ? std::string(in(words::target_met_late)) : "";
+    if (of.latest->date.substr(0, due.size()) <= due) return {};
+    const std::string last_day = planning::last_day_of(due);
+    for (const indicator_record& one : of.records)
+        if (!one.is_reached.value_or(true) && one.date >= last_day && one.date < of.latest->date)
+            return std::string(in(words::target_met_late));
+    return in(words::target_reached_by, month_or_year_text(in, of.latest->date));
 }
 
 // Among several targets, the verdict names the one that it is about.

@@ -100,6 +100,39 @@ std::optional<plan_indicator> read_indicator(
     return one;
 }
 
+// What a version contains applies from the version's date at the latest.
+std::string first_day_in_reports(
+    const change_source& source, const register_reader& at, const detail_options& options) {
+    std::string day = at.day_of(source);
+    for (const approved_version& one : options.versions)
+        if (one.is_valid_at(at.entry) && source.entry <= one.entry && one.date < day) day = one.date;
+    return day;
+}
+
+// The day since which reports have had the field's present value without a break.
+std::string day_of_present_value(
+    const register_row& row, property field, const register_reader& at, const detail_options& options) {
+    const plan_change* present = at.find(row, field);
+    if (present == nullptr) return {};
+    const std::vector<plan_change>& changes = changes_of(row, field);
+    std::string since = first_day_in_reports(*present->source, at, options);
+    for (const plan_change* one = present; one != changes.data();) {
+        --one;
+        std::string day = first_day_in_reports(*one->source, at, options);
+        if (day >= since) continue;  // a change that was typed later replaces it on every day
+        if (one->value != present->value) break;
+        since = std::move(day);
+    }
+    return since;
+}
+
+// The day from which reports count the present amount as committed; "" if it is only requested.
+std::string commitment_day(const register_row& row, const register_reader& at, const detail_options& options) {
+    if (!at.is_on(row, property::committed)) return {};
+    return std::max(day_of_present_value(row, property::committed, at, options),
+        day_of_present_value(row, property::amount, at, options));
+}
+
 }  // namespace
 
 void set_records(plan_indicator& indicator, std::vector<indicator_record> records) {
@@ -122,19 +155,6 @@ void set_records(plan_indicator& indicator, std::vector<indicator_record> record
     indicator.latest = latest == nullptr ? std::nullopt : std::optional(*latest);
 }
 
-// The earliest day among the changes since the funding was last only requested; "" if it is not committed.
-std::string commitment_day(const register_row& row, const register_reader& at) {
-    std::string day;
-    for (const plan_change& one : changes_of(row, property::committed)) {
-        if (!at.applies(*one.source)) continue;
-        if (value_text(one.value) != "on")
-            day.clear();
-        else if (day.empty() || at.day_of(*one.source) < day)
-            day = at.day_of(*one.source);
-    }
-    return day;
-}
-
 plan_details read_details(const register_subject& subject, const register_reader& at, const detail_options& options) {
     plan_details details{at.text(subject.own, property::description), at.text(subject.own, property::risks),
         at.text(subject.own, property::start)};
@@ -150,7 +170,7 @@ plan_details read_details(const register_subject& subject, const register_reader
         const rational amount = at.get<rational>(row, property::amount).value_or(0);
         if (amount == 0 || at.is_on(row, property::removed)) continue;
         details.funding.push_back({id, before_later_clearing(row, at).text(row, property::name), amount,
-            at.is_on(row, property::committed), commitment_day(row, at)});
+            at.is_on(row, property::committed), commitment_day(row, at, options)});
     }
     return details;
 }

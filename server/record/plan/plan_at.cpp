@@ -150,7 +150,8 @@ private:
 
     void add_details(strategy_plan& plan, const register_reader& at, progress_detail progress) const {
         const auto options = [&](bool has_first) {
-            return detail_options{progress >= progress_detail::latest, has_first, progress == progress_detail::latest};
+            return detail_options{
+                progress >= progress_detail::latest, has_first, progress == progress_detail::latest, all_.versions};
         };
         plan.added = read_strategy(all_, at, options(false));
         for (plan_objective& objective : plan.objectives) {

@@ -1,6 +1,6 @@
 // Records who approved which state of the plan, and when.
 
-import { useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import { costText, dateText } from '../../shared/answers.js';
 import { Checkbox } from '../components/fields.jsx';
 import { joinFacts } from '../components/format.js';
@@ -20,6 +20,10 @@ export function ApprovalForm({ onClose }) {
     [date, setDate] = useState(register.today),
     [day, setDay] = useState(/** @type {string | null} */ (null)),
     [picked, setPicked] = useState('');
+  // The form must show the plan with the user's last edit, which may still be waiting to be saved.
+  useEffect(() => {
+    if (store.isSaving()) void store.flush();
+  }, [store]);
   const download = lastDownload(store),
     has_changed =
       !!download && download.content !== register.content && download.entry > (register.version?.entry ?? 0),
@@ -77,7 +81,7 @@ export function ApprovalForm({ onClose }) {
             required
             act={`approve-${one}`}
             label={t(`strategy_state_${one}`, { date: download ? dateText(i18n, download.day) : '' })}
-            hint={one === 'earlier' ? undefined : summaryOf(states[one])}
+            hint={one === 'earlier' || (one === 'now' && store.isSaving()) ? undefined : summaryOf(states[one])}
             checked={choice === one}
             onChange={() => setPicked(one)}
           />

@@ -7,7 +7,9 @@ import { joinFacts } from '../components/format.js';
 import { Status } from '../components/text.jsx';
 import { usePlan } from './context.js';
 import { PlanField, PlanSelect } from './fields.jsx';
-import { DayField, InlineForm } from './forms.jsx';
+import { DayField, FIRST_DAY, InlineForm } from './forms.jsx';
+import { useOtherPlan } from './other_plan.js';
+import { plannedProjects } from './register.js';
 import { Rows } from './rows.jsx';
 
 /** @import {Project, Totals} from '../../shared/register_types.d.ts' */
@@ -34,17 +36,41 @@ export function FundingSummary({ of: { cost, approved_cost, funding } }) {
   );
 }
 
-/** Funding counts from the day on which it is typed, unless it is dated here. @param {{row: import('./register.js').Row, saved?: string}} props */
-function Backdate({ row, saved = '' }) {
-  const { t, i18n, store } = usePlan(),
-    [from, setFrom] = useState(/** @type {string | null} */ (null));
-  if (from === null)
+/** @param {string} day */
+const dayBefore = (day) => new Date(Date.parse(day) - 1).toISOString().slice(0, 10);
+
+/**
+ * An amount counts from the day on which it is typed, unless it is dated here. Only the user knows whether a new amount
+ * corrects the previous one.
+ * @param {{row: import('./register.js').Row, source?: Project['sources'][number]}} props
+ */
+function Backdate({ row, source }) {
+  const { t, i18n, store, register } = usePlan(),
+    [from, setFrom] = useState(/** @type {string | null} */ (null)),
+    saved = store.draftAt({ ...row, field: 'amount' }) ? '' : (source?.committed_on ?? ''),
+    { plan } = useOtherPlan(saved > FIRST_DAY ? `date=${dayBefore(saved)}` : ''),
+    project = plan && plannedProjects(plan).find(({ id }) => id === row.subject),
+    { amount = '', committed_on: earlier = '' } = project?.sources.find(({ id }) => id === row.funding) ?? {},
+    has_changed = earlier !== '' && earlier < saved && amount !== source?.amount;
+  if (from === null) {
+    const sentences = [
+      saved && t('strategy_funding_dated', { date: dateText(i18n, saved) }),
+      has_changed &&
+        t('strategy_funding_before', {
+          amount: costText(i18n, { above: amount, upto: amount }, register.money),
+          date: dateText(i18n, earlier),
+        }),
+    ];
     return (
       <div class="row">
         <Button act="date-funding" label={t('strategy_date_funding')} tone="quiet" run={() => setFrom(saved)} />
-        <Status text={saved && t('strategy_funding_dated', { date: dateText(i18n, saved) })} />
+        <Status text={sentences.filter(Boolean).join(' ')} />
+        {has_changed && (
+          <Button act="correct-funding" label={t('strategy_correct_funding')} run={() => setFrom(earlier)} />
+        )}
       </div>
     );
+  }
   const save = async () => {
     await store.flush();
     const fields = /** @type {const} */ (['name', 'amount', 'committed']);
@@ -89,7 +115,7 @@ export function Funding({ project }) {
               />
             </div>
             {store.valueAt({ ...row, field: 'committed' }) === 'on' && (
-              <Backdate row={row} saved={project.sources.find(({ id }) => id === row.funding)?.committed_on} />
+              <Backdate row={row} source={project.sources.find(({ id }) => id === row.funding)} />
             )}
           </>
         )}
