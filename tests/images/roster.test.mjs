@@ -177,13 +177,17 @@ test('the documents count those who were checked in and used no card, unless the
   await save(workshop, 0, [{ ...rows[0], present: true }, ...rows.slice(1)]);
   for (const text of await texts()) assert.match(text, /Also present, without using a card: 1\b/);
   await desk.act('agenda', { what: { head_count: 5 } });
-  await save(
-    workshop,
-    1,
-    [1, 2, 3, 4].map((card) => ({ card, name: 'Name', proxy: 'Proxy', present: card === 2 || card === 3 })),
-  );
+  const proxies = [1, 2, 3, 4].map((card) => ({
+    card,
+    name: `Name ${card}`,
+    proxy: 'Proxy',
+    present: card === 2 || card === 3,
+  }));
+  await save(workshop, 1, proxies);
   for (const text of await texts()) assert.match(text, /Of those present, by proxy: 2\b/, 'neither revoked nor absent');
   await desk.act('revoke', { card: 1 });
   for (const text of await texts()) assert.match(text, /by proxy: 2\b/, 'revoked after voting');
+  await save(workshop, 2, [...proxies.slice(0, 3), { ...proxies[0], card: 4, present: true }]);
+  for (const text of await texts()) assert.match(text, /by proxy: 2\b/, 'replaced by another card');
   for (const text of await texts()) assert.doesNotMatch(text, /Also present/);
 });

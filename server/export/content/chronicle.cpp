@@ -107,12 +107,22 @@ std::uint64_t chronicle::checked_in_without_card() const {
 
 std::uint64_t chronicle::present_by_proxy() const {
     std::uint64_t people = 0;
+    std::set<std::string> on_valid_cards, on_revoked_cards;
     for (const auto& [number, holder] : card_holders_) {
         const voting_card* card = state_.cards().find(number);
         if (!holder.has_proxy || card == nullptr) continue;
         // Revoking a card does not undo the part that it took in the meeting.
-        if (card->claimed_at != 0 || (!card->is_revoked && (holder.is_checked_in || card->is_on_paper))) ++people;
+        if (card->claimed_at == 0 && (card->is_revoked || !(holder.is_checked_in || card->is_on_paper))) continue;
+        if (card->is_revoked && !holder.name.empty()) {
+            on_revoked_cards.insert(holder.name);
+        } else {
+            on_valid_cards.insert(holder.name);
+            ++people;
+        }
     }
+    // A member whose card was replaced by another counts once.
+    for (const std::string& name : on_revoked_cards)
+        if (!on_valid_cards.contains(name)) ++people;
     return people;
 }
 

@@ -80,7 +80,7 @@ public:
     // Optional; may be called at any time.
     void set_card_holders(card_holders holders) { card_holders_ = std::move(holders); }
     std::uint64_t checked_in_without_card() const;         // ticked as present, and their card was never claimed
-    std::uint64_t present_by_proxy() const;                // valid cards with a proxy that were used or ticked
+    std::uint64_t present_by_proxy() const;                // members with a proxy whose card was used or ticked
     std::string_view holder_of(std::uint32_t card) const;  // "" if it has no listed name
 
     // The hashes of all images that the agenda has referred to at some time.
