@@ -66,11 +66,13 @@ async function assertWhole(workshop) {
 }
 
 /** The workshops of a recorded data folder. */
-async function open(t, name) {
+async function open(t, name, TZ = 'UTC0') {
   const { path, remove } = scratchFolder(),
     { archive } = meetings.find((one) => one.name === name);
   execFileSync('tar', ['-xzf', archive, '--no-same-owner', '-C', path]);
-  const { ready } = await startProcess(t, ['--data', join(path, 'data')], { env: new Calendar(t, '2027-09-01').env });
+  const { ready } = await startProcess(t, ['--data', join(path, 'data')], {
+    env: { ...new Calendar(t, '2027-09-01').env, TZ },
+  });
   t.after(remove);
   return ready.workshops.map((workshop) => ({ listen: ready.listen, ...workshop }));
 }
@@ -115,4 +117,19 @@ test('a history of 0.6.0 is reported with the values of each date, and can be ap
     '2.1 project-dropped',
     '2.3 project-added',
   ]);
+});
+
+test('versions and issued reports have the same dates on a server in another time zone', async (t) => {
+  async function objectivesIn(zone) {
+    const all = [];
+    for (const workshop of await open(t, 'release_0.7.0', zone)) {
+      const register = await readRegister(workshop);
+      for (const kind of ['version', 'report'])
+        for (const { number } of register[`${kind}s`])
+          all.push((await readRegister(workshop, `${kind}=${number}`)).objectives);
+    }
+    assert.equal(all.length, 5);
+    return all;
+  }
+  assert.deepEqual(await objectivesIn('UTC-13'), await objectivesIn('UTC+11'));
 });

@@ -11,8 +11,8 @@ const LONG_CASES = {
   'lifecycle/agenda': /for every method and template/,
   'privacy/disclosure':
     /^(card on|name behind|secret ballots|authors of|plan drafts|unrevealed projects|unrevealed ballots, pending|has no route)/,
-  'releases/data': / 0\.[2-5]\.0/,
-  'documents/stored': /release_0\.[2-5]\.0/,
+  'releases/data': / 0\.[2-6]\.0/,
+  'documents/stored': /release_0\.[2-6]\.0/,
   'plan/shared_sheet': /seed [23]/,
   'plan/register_history': /seed \d*[12]\)/,
   'plan/register_limits': /^(100,000|the numbers of)/,
