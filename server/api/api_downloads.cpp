@@ -3,6 +3,7 @@
 
 #include "server/api/api_requests.hpp"
 #include "server/export/plain_text/csv.hpp"
+#include "server/net/static_site.hpp"
 
 #include <nlohmann/json.hpp>
 #include <spdlog/spdlog.h>

@@ -2,11 +2,11 @@
 #include "server/api/api.hpp"
 
 #include "server/api/api_requests.hpp"
-#include "server/net/static_site.hpp"
 #include "server/core/input_limits.hpp"
 #include "server/downloads/roster_store.hpp"
 #include "server/export/xlsx/attendance_sheet.hpp"
 #include "server/log/advice.hpp"
+#include "server/net/static_site.hpp"
 
 #include <sawt/canonical.hpp>
 
