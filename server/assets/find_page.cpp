@@ -1,4 +1,4 @@
-// Finds a packed file by name, and decompresses a large one the first time it is needed.
+// Finds a packed file by name, and decompresses it the first time it is needed.
 #include "server/assets/packed_pages.hpp"
 
 #define ZLIB_CONST

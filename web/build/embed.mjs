@@ -13,16 +13,11 @@ export function writeIfChanged(path, content) {
 
 const symbol = (file, form) => `sawt_pack_${(file.sameAs ?? file.name).replace(/[^A-Za-z0-9]/g, '_')}_${form}`;
 
-const PLAIN_BYTES_MAX = 50_000;
-
 /**
- * The forms of a file that go into the program. A large or rarely used file is stored only as gzip; server/assets/find_page.cpp decompresses it.
- * @param {{plain: Buffer, gzip: Buffer, isRare?: boolean}} file
+ * A file goes into the program only as gzip, if it has that form; server/assets/find_page.cpp decompresses it.
+ * @param {{gzip: Buffer}} file
  */
-function storedForms({ plain, gzip, isRare }) {
-  if (gzip.length === 0) return ['plain'];
-  return isRare || plain.length > PLAIN_BYTES_MAX ? ['gzip'] : ['plain', 'gzip'];
-}
+const storedForm = ({ gzip }) => (gzip.length === 0 ? 'plain' : 'gzip');
 
 const quoted = (text) => `"${text.replace(/["\\]/g, '\\$&')}"`;
 
@@ -49,7 +44,8 @@ export function assembly(files) {
   };
   for (const file of files.filter((f) => !f.sameAs)) {
     lines.push('', `/* ${file.name} ${file.etag} */`);
-    for (const form of storedForms(file)) take(file, form, form === 'gzip' ? `${file.path}.gz` : file.path);
+    const form = storedForm(file);
+    take(file, form, form === 'gzip' ? `${file.path}.gz` : file.path);
   }
   lines.push('', '#ifdef __ELF__', '    .section .note.GNU-stack,"",%progbits', '#endif', '');
   return lines.join('\n');
@@ -57,9 +53,8 @@ export function assembly(files) {
 
 /** pages.cpp, which implements server/assets/packed_pages.hpp. */
 export function table(files) {
-  const bytes = (file, form) =>
-    storedForms(file).includes(form) ? `{${symbol(file, form)}, ${file[form].length}}` : '{}';
-  const declared = new Set(files.flatMap((file) => storedForms(file).map((form) => symbol(file, form))));
+  const bytes = (file, form) => (storedForm(file) === form ? `{${symbol(file, form)}, ${file[form].length}}` : '{}');
+  const declared = new Set(files.map((file) => symbol(file, storedForm(file))));
   const rows = files.map((file) =>
     [
       `    {${quoted(file.name)}, ${quoted(file.type)},`,
