@@ -63,7 +63,7 @@ async function packed(name, type, plain, more = {}) {
   };
 }
 
-/** Zopfli would take too long for every language. Of these files, only the gzip is kept until one is asked for. */
+/** Zopfli would take too long for every language. */
 const rarelyUsed = (plain) => ({ gzip: gzipSync(plain, { level: 9 }) });
 
 /** The font's parts, each under its plain name and under one that holds a piece of its hash, and its licence. */

@@ -7,7 +7,7 @@
 
 namespace sawt::net {
 
-// Large files are stored only as gzip, to keep the executable small. Their `plain` is empty.
+// A file with a gzip form is stored only in that form, to keep the executable small. Its `plain` is empty.
 std::span<const page> packed_pages();
 
 }  // namespace sawt::net

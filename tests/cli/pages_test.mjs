@@ -1,4 +1,4 @@
-// The pages that are built into the program, of which the large ones are stored only as gzip.
+// The pages that are built into the program, which stores them only as gzip.
 
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
