@@ -59,11 +59,13 @@ function settingsFromSchema(random) {
   );
 }
 
-function applyToVote(vote, { secrecy, survey, groups }) {
+function applyToVote(vote, { secrecy, survey, groups, cards }) {
   if (vote.method !== 'sheets' && vote.role !== 'reasons' && vote.secrecy !== 'named') vote.secrecy = secrecy;
   if (vote.secrecy === 'secret' || survey) for (const field of ['results', 'batch']) delete vote[field];
   if (vote.secrecy === 'secret' && groups === 'weighted' && vote.method !== 'number')
     vote.params = { ...vote.params, group_weights: {} };
+  if (vote.role === 'motion' && cards && !survey)
+    vote.params = { ...vote.params, majority_of: 'present', group_weights: {} };
   if (vote.seconds) vote.seconds += 1800; // no timer ends on a slow machine
 }
 

@@ -11,6 +11,7 @@ import {
   annulRunoff,
   answerTie,
   askQuickQuestion,
+  closeWithListedCount,
   earlyVoters,
   excludeTypingError,
   holdResults,
@@ -174,6 +175,12 @@ async function leadWithSpace(workshop, key, mistakes) {
       // Space would skip the closed result, which is compared below. Quick questions take that way.
       if (!is_voted) await collectBallots(workshop, key, item, mistakes);
       await desk.closes();
+      now = await key.settled();
+      continue;
+    }
+    if (next === 'close' && (await workshop.item(item)).params?.majority_of === 'present') {
+      await collectBallots(workshop, key, item, mistakes);
+      await closeWithListedCount(workshop, key, item);
       now = await key.settled();
       continue;
     }

@@ -1,5 +1,6 @@
 // The ways in which the day departs from its plan. After each one, Space alone must find the way on.
 
+import { call } from '../../support/http.mjs';
 import { until } from '../../support/until.mjs';
 import { savesDialog } from '../room/presenting.mjs';
 import { MISTYPED_NUMBER, voteOnProtocol } from './voting.mjs';
@@ -58,6 +59,25 @@ export async function holdResults(workshop, id) {
   await desk.click('label:has([data-field="hold-results"])');
   await until('the results are held', async () => (await workshop.item(id)).results !== 'live');
   model.held_back = id;
+}
+
+/** Someone is ticked as present without using a card, so the console asks how many are present. @param {Workshop} workshop @param {NextKey} key @param {string} id */
+export async function closeWithListedCount(workshop, key, id) {
+  const { desk, screens, faults, crowd } = workshop,
+    { edition, rows } = JSON.parse(await workshop.get('roster'));
+  rows.at(-1).present = true;
+  await call(workshop.created, 'roster', { edition, rows });
+  if ((await key.press()).is_armed) await key.press();
+  await desk.sees(
+    'the console asks how many are present',
+    () => !!document.querySelector('[data-dialog="those-present"][open]'),
+  );
+  await screens.look('how many are present');
+  await savesDialog(desk, 'close-listed');
+  await desk.seesStatus('closed');
+  // The crowd, the phone and the person who was ticked.
+  faults.compare('detours', `those present at ${id}`, (await workshop.state()).head_count, crowd.length + 2);
+  await desk.page.eval(() => document.activeElement.blur());
 }
 
 /** Shows the first item again while a vote is open. @param {Workshop} workshop @param {NextKey} key */

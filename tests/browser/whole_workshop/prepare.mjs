@@ -46,6 +46,7 @@ async function createWorkshop(workshop, page) {
     images = new Images(page);
   const agenda = await agendaOf(scenario, random, (...image) => images.draw(...image));
   const created = await create(running.ready, agenda);
+  workshop.created = created;
   running.useWorkshop(created);
   await images.upload(running);
   await workshop.connect();

@@ -24,7 +24,8 @@ export async function correctRole(desk, running) {
 
 export async function enterHeadCount(desk, running) {
   await desk.unfoldsTo('[data-field=head-count]');
-  await desk.page.type('[data-field=head-count]', String(HEAD_COUNT));
+  await desk.page.raw.locator('[data-field=head-count]').selectText(); // closing a vote may have set one
+  await desk.page.typeAtCursor(String(HEAD_COUNT));
   await desk.page.press('Enter');
   await until('the head count in the minutes', async () =>
     /987|٩٨٧/u.test(wordText((await bytes(running, 'minutes.docx?lang=en')).body).split('\n# ')[1]),
