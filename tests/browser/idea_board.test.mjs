@@ -11,6 +11,7 @@ import { top } from '../support/packages.mjs';
 import { violationsWherePossible } from './room/axe.mjs';
 import { byKeys, optionsOn } from './room/day.mjs';
 import { Desk, Phone, Records, Stage } from './room/people.mjs';
+import { onlyInChromium } from './room/skipped_checks.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
 const folder = join(top, 'build/screenshots');
@@ -44,6 +45,18 @@ const seesText = (person, selector, text) =>
     selector,
     text,
   );
+
+/** Only Chromium's driver starts a native drag, so the other engines get its events. */
+async function drags({ page }, from, to) {
+  if (onlyInChromium(page, 'dragging with the mouse')) return page.raw.dragAndDrop(from, to);
+  for (const [type, selector] of Object.entries({ dragstart: from, dragover: to, drop: to }))
+    await page.eval(
+      (name, where) =>
+        document.querySelector(where).dispatchEvent(new Event(name, { bubbles: true, cancelable: true })),
+      type,
+      selector,
+    );
+}
 
 async function looksAt({ page }, name) {
   mkdirSync(folder, { recursive: true });
@@ -81,12 +94,12 @@ inEachEngine('the board', (place) => {
     const sizes = made.map(({ length }) => length);
     assert.deepEqual(await countsOn(desk), sizes);
 
-    await page.raw.dragAndDrop('[data-topic]:nth-child(2)', '[data-topic]:nth-child(1)');
+    await drags(desk, '[data-topic]:nth-child(2)', '[data-topic]:nth-child(1)');
     assert.deepEqual(await countsOn(desk), [sizes[0] + sizes[1], ...sizes.slice(2)]);
     await page.press('Control+z');
     assert.deepEqual(await countsOn(desk), sizes);
     await desk.click('[data-topic]:first-child [data-act="open-topic"]');
-    await page.raw.keyboard.type(TITLE);
+    await page.typeAtCursor(TITLE);
     await looksAt(desk, 'topic');
     await page.press('Enter');
     await seesText(stage, '.card-text', TITLE);
@@ -95,11 +108,11 @@ inEachEngine('the board', (place) => {
     await page.type('[data-field="flip-chart"]', '- solar panels');
     await desk.click('[data-act="flip-chart-sure"]');
     await seesText(desk, '[data-idea]:focus', 'solar panels');
-    await page.raw.keyboard.type('Sunlight\n');
+    await page.typeAtCursor('Sunlight\n');
     await seesText(stage, '.card-text', 'Sunlight');
     await page.press('Control+z');
     await desk.click('[data-act="sort-new"]');
-    await page.raw.keyboard.insertText('Clean energy');
+    await page.eval(() => document.execCommand('insertText', false, 'Clean energy')); // without key events
     await page.press('Enter');
     await seesText(stage, '.card-text', 'Clean energy');
     await page.press('Space');

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 
 import { PHONE, visitFrom } from '../cli/desktop_app.mjs';
 import { agendaOf, poll } from '../support/agenda.mjs';
-import { violations } from './room/axe.mjs';
+import { violationsWherePossible } from './room/axe.mjs';
 import { opensInPrepare, seesFindings } from './room/before_the_day.mjs';
 import { Desk, Stage } from './room/people.mjs';
 import { few } from './room/sampling.mjs';
@@ -25,7 +25,7 @@ inEachEngine(
         desk = await Desk.open(context, running),
         host = `192.0.2.20:${running.port}`;
       async function enters(address) {
-        await desk.page.raw.fill('dialog input', address);
+        await desk.fills('dialog input', address);
         await desk.click('[data-act="set-address-sure"]');
       }
       await seesText(stage, 'Phones cannot connect');
@@ -42,7 +42,7 @@ inEachEngine(
       await desk.click('dialog [data-act="set-address"]');
       await enters('localhost');
       await seesText(desk, 'Phones cannot open that address');
-      assert.deepEqual(await violations(desk.page), []);
+      assert.deepEqual(await violationsWherePossible(desk.page), []);
       await enters('192.0.2.20:1');
       await desk.seesTextIn('[data-part="other-port"]', String(running.port));
       await desk.click('[data-act="connection-help"]');
@@ -60,7 +60,8 @@ inEachEngine(
       await seesFindings(desk, ['none']);
       await seesElement(start, '[data-connection="reached"]');
       await start.click('[data-act="set-address"]');
-      assert.equal(await start.page.raw.inputValue('dialog input'), '192.0.2.20');
+      await seesElement(start, 'dialog input');
+      assert.equal(await start.valueIn('dialog input'), '192.0.2.20');
     });
   },
   few('chromium'),

@@ -12,28 +12,37 @@ import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
 const field = (name) => `[data-field="${name}"]`;
 const act = (name) => `[data-act="${name}"]`;
-const seesIn = (person, selector, text) => person.page.raw.locator(selector, { hasText: text }).first().waitFor();
+const seesIn = (person, selector, text) =>
+  until(`${selector} says ${text}`, async () => {
+    const shown = await person.page.eval(
+      (where) =>
+        [...document.querySelectorAll(where)]
+          .filter((node) => node.checkVisibility())
+          .map((node) => node.textContent.replace(/\s+/g, ' ')),
+      selector,
+    );
+    return shown.some((one) => (text instanceof RegExp ? text.test(one) : one.includes(text)));
+  });
 const agendaNow = async (running) => JSON.parse(await running.read('agenda.json'));
 const meeting = { members: 12, quorum: '1/2', secrecy: 'secret' };
 
 inEachEngine('the rules of a meeting', (place) => {
   test('reach earlier and added decisions, survive edits, and show an override', async (t) => {
     const running = await server(t, agendaOf([poll('board', { role: 'election', secrecy: 'pseudonymous' })])),
-      desk = await Desk.open(await place.context(t), running),
-      page = desk.page.raw;
+      desk = await Desk.open(await place.context(t), running);
     await desk.setsLanguage('en');
     await entersMode(desk, 'prepare');
     await desk.click(act('meeting-rules'));
     await desk.picks(field('meeting-quorum'), '1/2');
     await desk.click(act('save-meeting'));
     await seesIn(desk, 'dialog', 'A quorum needs it');
-    await page.fill(field('meeting-members'), '١٢');
+    await desk.fills(field('meeting-members'), '١٢');
     await desk.picks(field('meeting-secrecy'), 'secret');
     await desk.click(act('save-meeting'));
     await seesIn(desk, '[data-part="meeting-rules"]', 'Secret vote · Quorum: 6 of 12');
 
     for (const name of ['add', 'add-motion']) await desk.click(act(name));
-    await page.fill(field('question'), 'Amend the statutes');
+    await desk.fills(field('question'), 'Amend the statutes');
     await desk.click(act('setting-rules'));
     await desk.picks(field('majority'), '>=2/3');
     await desk.picks(field('majority_of'), 'members');
@@ -71,11 +80,12 @@ inEachEngine('the rules of a meeting', (place) => {
     await desk.click(act('reveal'));
     await seesIn(stage, 'p', 'Candidates tied: 2, seats left: 1');
     await desk.click(act('carry'));
-    await desk.page.raw.locator('.acts-main button', { hasText: 'Create the runoff' }).click();
+    await desk.seesTextIn('.acts-main > .button', 'Create the runoff');
+    await desk.click('.acts-main > .button');
     await until('the runoff is added', async () => (await running.results()).items.length === 2);
 
     for (const name of ['quick-question', 'method-motion']) await desk.click(act(name));
-    await desk.page.raw.fill(`dialog ${field('question')}`, 'Adjourn');
+    await desk.fills(`dialog ${field('question')}`, 'Adjourn');
     await desk.click(act('save-open'));
     await seesIn(desk, '[data-part="quorum"]', 'Ballots still needed: 6');
     await seesIn(desk, '[data-part="unfilled-seats"]', 'Unfilled seats: 1');

@@ -5,6 +5,7 @@ import { test } from 'node:test';
 
 import { agendaOf, poll } from '../support/agenda.mjs';
 import { Desk } from './room/people.mjs';
+import { errorsOf } from './room/skipped_checks.mjs';
 import { inEachEngine, server, voters } from './room/suite.mjs';
 
 const LIVE = { results: 'live', batch: 1 };
@@ -60,6 +61,6 @@ inEachEngine('moving on', (place) => {
     await desk.seesTextIn('.acts-more > [data-act="carry"]', 'Settle the tie');
     await pressesMain(desk, 'to-records');
     await desk.sees('Results is shown', () => document.body.dataset.mode === 'results');
-    assert.deepEqual(desk.page.errors, []);
+    assert.deepEqual(errorsOf(desk.page), []);
   });
 });

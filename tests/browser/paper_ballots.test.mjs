@@ -22,7 +22,7 @@ const agenda = agendaOf(
 );
 
 const sees = (person, selector) => person.sees(selector, (wanted) => !!document.querySelector(wanted), selector);
-const types = (person, keys) => person.page.raw.keyboard.type(keys);
+const types = (person, keys) => person.page.typeAtCursor(keys);
 async function presses(person, ...acts) {
   for (const act of acts) await person.click(`dialog [data-act="${act}"], body:not(:has(dialog)) [data-act="${act}"]`);
 }
@@ -39,14 +39,17 @@ inEachEngine(
       for (const phone of phones) phone.close();
       const desk = await Desk.open(context, running);
       await sees(desk, '[data-paper="phones-lost"]');
-      assert.match(await desk.page.raw.textContent('[data-part="turnout"] .big'), /1\D+4/);
+      assert.match(
+        await desk.sees('the turnout', () => document.querySelector('[data-part="turnout"] .big')?.textContent),
+        /1\D+4/,
+      );
       await desk.click('[data-paper="phones-lost"] button');
       await presses(desk, 'paper-only-sure');
       await sees(desk, 'body:not(:has(dialog)) .acts-main [data-act="enter-papers"]');
       await presses(desk, 'enter-papers');
       await types(desk, '4\n1\n11 12 13 14 15\n2\n1 2 3 4 5 6\n1\n7\n');
       await sees(desk, '[data-paper="2"] [data-fault="over"]');
-      assert.equal(await desk.page.raw.inputValue('[data-field="paper-marks"]'), '1 2 3 4 5 6');
+      assert.equal(await desk.valueIn('[data-field="paper-marks"]'), '1 2 3 4 5 6');
       await settle(desk.page);
       assert.deepEqual(await violationsWherePossible(desk.page), []);
       await presses(desk, 'paper-spoiled');

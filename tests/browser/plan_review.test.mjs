@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { changesOf, projectsOf, readRegister, record } from '../plan/register.mjs';
 import { StrategyDay } from '../plan/strategy_day.mjs';
 import { holdVote, inDays } from '../workspaces/programme.mjs';
-import { violations } from './room/axe.mjs';
+import { violationsWherePossible } from './room/axe.mjs';
 import { approves, opensPlan, opensSection, seesCount } from './room/plan_steps.mjs';
 import { savedAgenda } from './room/presenting.mjs';
 import { arrivesInConsole, openStartPage, pressesOnRow } from './room/start_page.mjs';
@@ -59,7 +59,7 @@ inEachEngine('a review', (place) => {
     await arrivesInConsole(desk, running, running.code);
     await desk.click(`[data-decision="stops"] ${act('decision-decline')}`);
     await desk.fills('[data-field="decline-reason"]', 'Sample contract');
-    assert.deepEqual(await violations(desk.page), []);
+    assert.deepEqual(await violationsWherePossible(desk.page), []);
     await desk.click(act('decline-save'));
     await desk.click(`[data-decision="starts"] ${act('decision-accept')}`);
     await seesCount(desk, '[data-recorded]', 2);

@@ -119,7 +119,8 @@ class Page {
   }
 
   async typeAtCursor(text) {
-    const actions = [...text].flatMap((value) => ['keyDown', 'keyUp'].map((type) => ({ type, value })));
+    const keys = [...text.replaceAll('\n', keyCodes.Enter)];
+    const actions = keys.flatMap((value) => ['keyDown', 'keyUp'].map((type) => ({ type, value })));
     await this.#command('POST', '/actions', { actions: [{ type: 'key', id: 'keyboard', actions }] });
   }
 
