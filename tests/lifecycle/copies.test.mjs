@@ -134,3 +134,21 @@ for (const [name, agenda] of Object.entries({ workshop, survey }))
     assert.deepEqual(await download(original), edited);
     assert.deepEqual(await admitted(), before);
   });
+
+test('a meeting that counts its members by their cards can be rehearsed, and keeps its quorum', async (t) => {
+  const motion = workshop.items.find(({ id }) => id === 'motion'),
+    items = [
+      { ...motion, params: { majority: '2/3', majority_of: 'members' } },
+      poll('own-quorum', { params: { quorum: '3/4' } }),
+    ],
+    running = await server(t, { ...workshop, meeting: { quorum: '1/3' }, items }),
+    original = { port: running.port, code: running.code, keys: running.keys },
+    agenda = await download(original),
+    rehearsal = await create(running.ready, { copy: original.code, rehearsal: true }),
+    kept = keptAgenda(await download(rehearsal), agenda);
+  assert.deepEqual(await download(await create(running.ready, kept)), agenda);
+  await assert.rejects(
+    (await facilitator(t, running)).act('agenda', { what: { settings: { admission: 'open' } } }),
+    /meeting\.members/,
+  );
+});

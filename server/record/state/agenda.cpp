@@ -423,6 +423,8 @@ agenda read_changed(const node& from, agenda all) {
     if (const auto ranking = from.maybe("previous")) all.previous = read_previous(*ranking);
     if (const auto count = from.maybe("head_count")) all.head_count = count->whole(0, head_count_max);
     if (const auto meeting = from.maybe("meeting")) all.meeting = read_meeting(*meeting, all.rules.cards);
+    if (all.meeting && all.meeting->quorum && !all.meeting->members && !all.rules.cards)
+        refuse("meeting.quorum", "needs meeting.members before voting cards are turned off");
     check_weights(all.groups);
     if (const auto list = from.maybe("items")) all.items = read_items(*list, all, source::people);
     return all;

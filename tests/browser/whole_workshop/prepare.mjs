@@ -41,6 +41,13 @@ const QUESTIONNAIRE =
   'رتب الأولويات حسب الأهمية:\n- التدريب\n- التمويل\n\nالعبارة\tموافق\tغير موافق\nالقاعة مناسبة\t☐\t☐\nالوقت كاف\t☐\t☐';
 const EDITED_TITLE = 'عنوان صُحح في البروفة';
 
+/** Where a meeting without a number of members has values that follow from its cards. */
+function pathsThatCountCards({ agenda, state }) {
+  if (!agenda.meeting?.quorum || agenda.meeting.members) return [];
+  const votes = state.items.flatMap((_, at) => [`state.items.${at}.params.quorum`, `state.items.${at}.quorums`]);
+  return ['agenda.meeting.quorum', 'state.meeting.quorum', ...votes];
+}
+
 async function createWorkshop(workshop, page) {
   const { running, scenario, random } = workshop,
     images = new Images(page);
@@ -149,7 +156,7 @@ export async function prepare(workshop, context) {
     await pressesOnRow(desk, original.code, 'rehearse');
     await arrivesInConsole(desk, running, original.code);
   }
-  await keepsSettings(workshop, 'Rehearse', startRehearsal, NOT_IN_A_REHEARSAL);
+  await keepsSettings(workshop, 'Rehearse', startRehearsal, [...NOT_IN_A_REHEARSAL, ...pathsThatCountCards(expected)]);
   await rehearse(workshop, desk);
 
   await desk.click('[data-act="keep-edits"]');

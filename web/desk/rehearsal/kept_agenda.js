@@ -3,19 +3,21 @@
 import { isEqual } from '../editor/merge_edit.js';
 
 /** @typedef {{id: string, title: T}} AgendaItem */
-/** @typedef {{sample?: boolean, settings?: Record<string, unknown>, items: AgendaItem[]} & Record<string, unknown>} AgendaFile */
+/** @typedef {{sample?: boolean, settings?: Record<string, unknown>, meeting?: Record<string, unknown>, items: AgendaItem[]} & Record<string, unknown>} AgendaFile */
 /** @typedef {{items: AgendaItem[], settings: boolean}} Overwritten `settings` stands for everything but the items */
 
 /**
  * The rehearsal's whole agenda, without the marks of a rehearsal (`agenda_for_copy` on the server). A rehearsal is
- * always a sample, and starts without voting cards, so those two come from the original.
+ * always a sample, and starts without voting cards or a quorum that counts them, so those come from the original.
  * @param {AgendaFile} rehearsal @param {AgendaFile} [original] absent if it was deleted @returns {AgendaFile}
  */
 export function keptAgenda(rehearsal, original) {
   const settings = { ...rehearsal.settings },
-    admission = settings.admission ?? original?.settings?.admission;
+    admission = settings.admission ?? original?.settings?.admission,
+    quorum = original?.meeting?.members ? undefined : original?.meeting?.quorum;
   return {
     ...rehearsal,
+    ...(quorum !== undefined && { meeting: { quorum, ...rehearsal.meeting } }),
     sample: original?.sample ?? false,
     settings: admission === undefined ? settings : { ...settings, admission },
   };
