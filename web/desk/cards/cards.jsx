@@ -56,8 +56,10 @@ function watchCards(desk, list, onError) {
 }
 
 /** @param {Desk} desk @param {'open' | 'cards'} admission @returns {Act} */
-function admissionCommand({ state }, admission) {
-  const { digits, group_limit, group_required } = state.workshop ?? {};
+function admissionCommand({ state, t }, admission) {
+  const { digits, group_limit, group_required, meeting } = state.workshop ?? {};
+  if (admission === 'open' && meeting?.quorum && !meeting.members)
+    throw new Error(`${t('meeting_rules')}: ${t('meeting_members_wrong')}`);
   return { do: 'agenda', what: { settings: { digits, group_limit, group_required, admission } } };
 }
 
