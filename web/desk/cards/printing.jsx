@@ -87,6 +87,7 @@ function AttendanceSheet({ attendees }) {
     { t } = desk,
     { workshop } = desk.state;
   const valid = attendees.filter(({ state }) => state !== 'revoked');
+  const revoked = attendees.filter((one) => one.state === 'revoked' && isPresent(one));
   const date = formatDate(desk.i18n, desk.clock(), { dateStyle: 'long' });
   return (
     <div class="printed-attendance">
@@ -96,10 +97,13 @@ function AttendanceSheet({ attendees }) {
         <UserText text={workshop?.title} />
       </h2>
       <p>{t('cards_attendance_totals', { date, present: valid.filter(isPresent).length, all: valid.length })}</p>
+      {revoked.length > 0 && <p>{t('cards_attendance_revoked', { count: revoked.length })}</p>}
       <Table headings={HEADINGS}>
         {attendees.map((attendee) => {
           const { card, state, group, row } = attendee;
-          const mark = state === 'revoked' ? t('cards_state_revoked') : isPresent(attendee) ? t('cards_yes') : '';
+          const mark = [isPresent(attendee) && t('cards_yes'), state === 'revoked' && t('cards_state_revoked')]
+            .filter(Boolean)
+            .join(' · ');
           return (
             <tr key={card}>
               <TextCells texts={[String(card), row?.name, row?.org, groupName(desk, group), mark, row?.proxy, '']} />

@@ -50,7 +50,8 @@ export function attendanceOf({ voted, devices, head_count = 0, members = Infinit
 export function cardCounts({ room, workshop }) {
   if (!room.cards || workshop?.admission !== 'cards') return undefined;
   const { listed = 0, proxies = 0, lapsed = 0 } = room.checked_in ?? {};
-  return { in_use: Math.max(0, (room.cards.present ?? room.cards.claimed ?? 0) - lapsed), listed, proxies };
+  const in_use = Math.max(0, (room.cards.present ?? room.cards.claimed ?? 0) - lapsed);
+  return { in_use: Math.min(in_use, room.cards.valid ?? in_use), listed, proxies };
 }
 
 /** @param {State} state @param {Item} item @param {Partial<Counts> & {voted: number}} known replaces the state's numbers */

@@ -48,3 +48,8 @@ test('spare and revoked cards are not present, and a reissued one is present but
   const room = { checked_in, cards: { claimed: 3, present: 4 } };
   assert.equal(cardCounts({ room, workshop: { admission: 'cards' } }).in_use, 2);
 });
+
+test('no more cards are in use than are valid, even before the list has loaded', () => {
+  const room = { cards: { claimed: 12, valid: 11 } };
+  assert.equal(cardCounts({ room, workshop: { admission: 'cards' } }).in_use, 11);
+});
