@@ -252,11 +252,14 @@ inEachEngine(
         { card: 2, name: 'Sample two', proxy: 'Sample proxy' },
       ]);
 
+      await (await facilitator(t, running)).act('revoke', { card: 1 });
+      await seesTotal(desk, 'revoked', 1);
       await press(desk, 'cards', 'print-attendance');
       const sheet = execFileSync('pdftotext', ['-layout', await printout(desk, running.folder), '-'], {
         encoding: 'utf8',
       });
       assert.match(sheet, /<b>Sample one<\/b>\s+Manufacturers\s+Yes/);
+      assert.match(sheet, /Present: 0 of 1\.\s+Not included .* revoked later: 1\./);
       assert.match(sheet, /Sample two\s+Tanneries\s+Sample proxy/);
       assert.doesNotMatch(sheet, /Make cards/);
 
