@@ -64,16 +64,17 @@ async function createWorkshop(workshop, page) {
   await call(created, 'roster', { edition: 0, rows });
 }
 
-/** If the vote has the checkbox for group weights, changes it, checks what was saved, and changes it back. */
+/** If the vote has the checkbox for group weights, changes it, checks what was saved, and changes it back. Returns whether it did. */
 async function switchWeightsTwice(workshop, desk, id) {
   const box = desk.page.raw.locator('[data-act="toggle-weights"]:enabled');
-  if ((await box.count()) === 0) return;
+  if ((await box.count()) === 0) return false;
   for (let times = 0; times < 2; times++) {
     await box.click();
     await saves(desk);
     const { params } = (await settingsOf(workshop)).agenda.items.find((item) => item.id === id);
     assert.deepEqual(params?.group_weights, (await box.isChecked()) ? undefined : {}, `the weights of ${id}`);
   }
+  return true;
 }
 
 /** Rewrites each item's speaker note in Prepare. Then pastes, adds, moves and deletes items, and undoes that. */
@@ -89,9 +90,16 @@ async function editAgenda(workshop, desk) {
     await editsItem(desk, id);
     await desk.page.raw.fill('[data-field="speaker-note"]', EDITED_NOTE);
     await saves(desk);
-    await switchWeightsTwice(workshop, desk, id);
-    for (const { items } of [expected.agenda, expected.state])
-      items.find((item) => item.id === id).speaker_note = EDITED_NOTE;
+    // An anonymous vote that becomes weighted no longer shows each ballot.
+    const { batch, secrecy } = expected.state.items.find((item) => item.id === id),
+      becomes_hidden = (await switchWeightsTwice(workshop, desk, id)) && batch === 1 && secrecy !== 'named';
+    for (const { items } of [expected.agenda, expected.state]) {
+      const item = items.find((one) => one.id === id);
+      item.speaker_note = EDITED_NOTE;
+      if (!becomes_hidden) continue;
+      item.results = 'hidden';
+      delete item.batch;
+    }
   }
   await workshop.screens.lookAt('console', desk.page, 'prepare');
   if (!workshop.scenario.survey) {
