@@ -67,7 +67,7 @@ export const indicatorsOf = (register) =>
 export const writingLanguage = ({ fields }) => fields.find(({ field }) => field === 'language')?.value ?? '';
 
 /** Documents translate a text paragraph by paragraph, without list marks. @param {Register} register @returns {string[]} */
-export function printedTexts({ fields, detached, revisions, versions, reports, decisions }) {
+export function printedTexts({ fields, objectives, detached, revisions, versions, reports, decisions }) {
   const removed = fields.filter(({ field, value }) => field === 'removed' && value === 'on');
   // An approved version may still print what has left the plan.
   const isPrinted = (/** @type {Row} */ row) =>
@@ -80,7 +80,11 @@ export function printedTexts({ fields, detached, revisions, versions, reports, d
     ...[...versions, ...reports].map(({ withdrawn }) => withdrawn?.reason),
   ];
   const paragraphs = texts.flatMap((text) => text?.split('\n') ?? []);
-  return [...new Set(paragraphs.map((line) => line.replace(/^ *(?:[-*•] +)?/u, '')).filter(Boolean))];
+  // The news of a working group's project is listed with its answers.
+  const news = objectives
+    .flatMap(({ projects }) => projects.filter(({ origin }) => origin !== 'working-group'))
+    .flatMap(({ updates }) => updates.map((update) => update.news?.[''] ?? ''));
+  return [...new Set([...paragraphs.map((line) => line.replace(/^ *(?:[-*•] +)?/u, '')), ...news].filter(Boolean))];
 }
 
 /**

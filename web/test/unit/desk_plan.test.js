@@ -37,7 +37,20 @@ test('each printed paragraph is translated once, without its list mark, and figu
       decisions: [],
       reports: [],
     };
-  assert.deepEqual(printedTexts({ fields, detached: [], ...history }), ['One', 'Two', 'Certified', 'Late', 'Board']);
+  assert.deepEqual(printedTexts({ fields, objectives: [], detached: [], ...history }), [
+    'One',
+    'Two',
+    'Certified',
+    'Late',
+    'Board',
+  ]);
+});
+
+test('the news of projects that no working group wrote can be translated', () => {
+  const origins = ['working-group', 'budget-vote', 'organisers', 'review'],
+    projects = origins.map((origin) => ({ origin, updates: [{}, { news: { '': origin } }] })),
+    empty = { fields: [], detached: [], revisions: [], versions: [], decisions: [], reports: [] };
+  assert.deepEqual(printedTexts({ ...empty, objectives: [{ projects }] }), origins.slice(1));
 });
 
 test('a target gives its number, bound, unit and remark', () => {
