@@ -90,9 +90,10 @@ async function editAgenda(workshop, desk) {
     await editsItem(desk, id);
     await desk.page.raw.fill('[data-field="speaker-note"]', EDITED_NOTE);
     await saves(desk);
-    // An anonymous vote that becomes weighted no longer shows each ballot.
-    const { batch, secrecy } = expected.state.items.find((item) => item.id === id),
-      becomes_hidden = (await switchWeightsTwice(workshop, desk, id)) && batch === 1 && secrecy !== 'named';
+    // An anonymous vote that becomes weighted no longer shows each ballot, unless its answers are written.
+    const { batch, secrecy, method } = expected.state.items.find((item) => item.id === id),
+      becomes_hidden =
+        (await switchWeightsTwice(workshop, desk, id)) && batch === 1 && secrecy !== 'named' && method !== 'words';
     for (const { items } of [expected.agenda, expected.state]) {
       const item = items.find((one) => one.id === id);
       item.speaker_note = EDITED_NOTE;
