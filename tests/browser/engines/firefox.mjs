@@ -7,6 +7,9 @@ import { browserPath } from './browser_path.mjs';
 
 const puppeteer = need('puppeteer-core');
 
+/** Firefox reports these as uncaught errors, even when a page closes a spare WebSocket. Chromium only logs them. */
+const SOCKET_FAILURE = /^(Firefox can’t establish a connection to the server at|The connection to) wss?:/;
+
 /** The middle of an element that can be clicked and stands still, brought into view; null until then. Runs in the page. */
 async function clickable(selector) {
   const element = document.querySelector(selector);
@@ -37,8 +40,11 @@ class Page {
     this.raw = page;
     this.requests = [];
     this.errors = [];
+    this.console_errors = [];
     page.on('request', (request) => this.requests.push(request.url()));
-    page.on('pageerror', (error) => this.errors.push(error.message));
+    page.on('pageerror', ({ message }) =>
+      (SOCKET_FAILURE.test(message) ? this.console_errors : this.errors).push(message),
+    );
   }
 
   open = (url) => this.raw.goto(url, { waitUntil: 'load', timeout: timeLimit(60_000) });
