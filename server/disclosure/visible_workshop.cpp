@@ -3,6 +3,7 @@
 #include "server/disclosure/rules.hpp"
 #include "server/disclosure/sensitive_sums.hpp"
 #include "server/record/plan/reviews.hpp"
+#include "server/record/results/current_attendance.hpp"
 #include "server/record/results/round_filter.hpp"
 
 #include <algorithm>
@@ -146,7 +147,8 @@ visible_turnout visible_workshop::turnout(const presence& here) const {
     if (!is_presenter(who_)) return turnout;
     if (state_->has_cards()) turnout.cards = &state_->cards().totals();
     turnout.last_ballot_ms = here.last_ballot_ms;
-    if (const std::uint64_t people = attendance_of(*state_).recorded; people != turnout.voters) turnout.people = people;
+    if (const std::uint64_t people = current_attendance(*state_).recorded; people != turnout.voters)
+        turnout.people = people;
     if (!is_staff(who_)) return turnout;
     turnout.details = &here;
     turnout.groups = turnout_by_group(*state_, vote, here);

@@ -259,7 +259,7 @@ inEachEngine(
         encoding: 'utf8',
       });
       assert.match(sheet, /<b>Sample one<\/b>\s+Manufacturers\s+Yes/);
-      assert.match(sheet, /Present: 0 of 1\.\s+Not included .* revoked later: 1\./);
+      assert.match(sheet, /Present: 1 of 2\.\s+This includes .* revoked later: 1\./);
       assert.match(sheet, /Sample two\s+Tanneries\s+Sample proxy/);
       assert.doesNotMatch(sheet, /Make cards/);
 

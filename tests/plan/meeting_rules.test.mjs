@@ -141,6 +141,11 @@ test('spare cards are neither members nor present', async (t) => {
   assert.deepEqual(await outcomesOf(day), ['secret, adopted 6/9']);
   assert.match(await minutesOf(day), /Approved\. 6 in favour, 2 against\. It needed 6 of the 9 present/);
 
+  await day.desk.act('reissue', { card: 1 });
+  await day.desk.act('card_mode', { card: 11, mode: 'paper' });
+  for (const card of [2, 11, 12]) await day.desk.act('revoke', { card });
+  assert.match(await minutesOf(day), /Participants: 11 /, 'revoking or reissuing a used card does not undo attendance');
+
   for (const [agenda, problem] of [
     [{ meeting: { quorum: '1/2' } }, /meeting\.quorum/],
     [{ meeting: { members: 5, quorum: '3/2' } }, /meeting\.quorum/],

@@ -101,7 +101,10 @@ std::uint64_t chronicle::checked_in_without_card() const {
             ++people;
     // A paper-only round has counted some of them already.
     const std::uint64_t recorded = attendance_of(state_).recorded;
-    const std::uint64_t on_paper = state_.has_cards() ? recorded - std::min(recorded, state_.cards().present()) : 0;
+    const auto& cards = state_.cards().all();
+    const auto used = static_cast<std::uint64_t>(std::count_if(cards.begin(), cards.end(),
+        [](const voting_card& card) { return card.was_ever_claimed() || card.is_on_paper; }));
+    const std::uint64_t on_paper = state_.has_cards() ? recorded - std::min(recorded, used) : 0;
     return people - std::min(people, on_paper);
 }
 

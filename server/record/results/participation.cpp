@@ -1,5 +1,6 @@
 #include <sawt/participation.hpp>
 
+#include "server/record/results/current_attendance.hpp"
 #include "server/record/state/project_editing.hpp"
 
 #include <sawt/verdict.hpp>
@@ -108,9 +109,21 @@ std::uint64_t most_counted_at_decision(const workshop& state) {
     return most;
 }
 
-}  // namespace
+// Those who attended with a card that was revoked since, or reissued and not claimed again.
+group_sizes former_card_holders(const workshop& state) {
+    group_sizes former;
+    if (!state.has_cards()) return former;
+    for (const voting_card& card : state.cards().all()) {
+        if (!card.holder.empty() || (card.is_on_paper && !card.is_revoked)) continue;
+        if (card.was_ever_claimed())
+            ++former[state.participants().at(card.earlier_holders.back().first).group];
+        else if (card.is_on_paper)
+            ++former[card.group];
+    }
+    return former;
+}
 
-workshop_attendance attendance_of(const workshop& state) {
+workshop_attendance recorded_attendance(const workshop& state, const group_sizes& former) {
     workshop_attendance all{.basis = state.has_cards() ? attendance_basis::cards : attendance_basis::devices};
     all.by_group[""] = state.voters_of("");
     for (const stakeholder_group& group : state.plan().groups) all.by_group[group.id] = state.voters_of(group.id);
@@ -127,10 +140,19 @@ workshop_attendance attendance_of(const workshop& state) {
     for (const voting_card& card : state.cards().all())
         if (state.has_cards() && card.is_on_paper && !card.is_revoked && card.holder.empty())
             ++all.by_group[card.group];
+    for (const auto& [group, people] : former) all.by_group[all.by_group.contains(group) ? group : ""] += people;
     for (const auto& [group, people] : all.by_group) all.recorded += people;
     add_paper_voters(state, on_phones, all);
     add_ungrouped_voters(state, on_phones, all);
+    return all;
+}
 
+}  // namespace
+
+workshop_attendance current_attendance(const workshop& state) { return recorded_attendance(state, {}); }
+
+workshop_attendance attendance_of(const workshop& state) {
+    workshop_attendance all = recorded_attendance(state, former_card_holders(state));
     if (state.plan().head_count == 0) return all;
     all.people = state.plan().head_count;
     all.basis = attendance_basis::head_count;
@@ -141,7 +163,7 @@ workshop_attendance attendance_of(const workshop& state) {
 std::optional<attendance> present_with_paper(const workshop& state, const item_state& vote) {
     const vote_round& round = vote.now();
     if (is_by_tables(vote.plan) || (round.papers == 0 && round.paper != paper_mode::only)) return std::nullopt;
-    const workshop_attendance recorded = attendance_of(state);
+    const workshop_attendance recorded = current_attendance(state);
     // The ballots come first, because a paper may name another group than its voter chose on a phone.
     workshop_attendance here{.recorded = round.ballots_told() - round.hands_raised(), .by_group = round.voted};
     raise_attendance(here, recorded.recorded - std::min(recorded.recorded, round.hands_raised()), recorded.by_group);

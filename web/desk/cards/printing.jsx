@@ -86,8 +86,8 @@ function AttendanceSheet({ attendees }) {
   const desk = useDesk(),
     { t } = desk,
     { workshop } = desk.state;
-  const valid = attendees.filter(({ state }) => state !== 'revoked');
-  const revoked = attendees.filter((one) => one.state === 'revoked' && isPresent(one));
+  const counted = attendees.filter((one) => one.state !== 'revoked' || isPresent(one));
+  const revoked = counted.filter(({ state }) => state === 'revoked');
   const date = formatDate(desk.i18n, desk.clock(), { dateStyle: 'long' });
   return (
     <div class="printed-attendance">
@@ -96,7 +96,7 @@ function AttendanceSheet({ attendees }) {
         {workshop?.sample && `${t('sample')}: `}
         <UserText text={workshop?.title} />
       </h2>
-      <p>{t('cards_attendance_totals', { date, present: valid.filter(isPresent).length, all: valid.length })}</p>
+      <p>{t('cards_attendance_totals', { date, present: counted.filter(isPresent).length, all: counted.length })}</p>
       {revoked.length > 0 && <p>{t('cards_attendance_revoked', { count: revoked.length })}</p>}
       <Table headings={HEADINGS}>
         {attendees.map((attendee) => {

@@ -19,7 +19,7 @@ export function HeadCount() {
     is_changed = typed !== null && !(is_valid && Number(digits) === (saved ?? 0)),
     count = state.room.people ?? state.room.voters,
     is_low = is_valid && Number(digits) > 0 && Number(digits) < count,
-    counted = t(state.workshop?.admission === 'cards' ? 'head_count_cards' : 'head_count_devices', { count });
+    counted = state.workshop?.admission === 'cards' ? t('head_count_cards') : t('head_count_devices', { count });
 
   /** Also when the field loses the focus, so that a download that follows has the number. @param {Event} [event] */
   async function save(event) {

@@ -51,7 +51,7 @@ export function cardCounts({ room, workshop }) {
   if (!room.cards || workshop?.admission !== 'cards') return undefined;
   const { listed = 0, proxies = 0, lapsed = 0 } = room.checked_in ?? {};
   const in_use = Math.max(0, (room.cards.present ?? room.cards.claimed ?? 0) - lapsed);
-  return { in_use: Math.min(in_use, room.cards.valid ?? in_use), listed, proxies };
+  return { in_use: Math.min(in_use, room.people ?? room.voters), listed, proxies };
 }
 
 /** @param {State} state @param {Item} item @param {Partial<Counts> & {voted: number}} known replaces the state's numbers */

@@ -45,11 +45,11 @@ test('spare and revoked cards are not present, and a reissued one is present but
     { state: 'revoked', row: { proxy: 'Sample' } },
   ]);
   assert.deepEqual(checked_in, { in_use: 2, listed: 4, proxies: 1, lapsed: 2 });
-  const room = { checked_in, cards: { claimed: 3, present: 4 } };
+  const room = { checked_in, voters: 1, people: 3, cards: { claimed: 3, present: 4 } };
   assert.equal(cardCounts({ room, workshop: { admission: 'cards' } }).in_use, 2);
 });
 
-test('no more cards are in use than are valid, even before the list has loaded', () => {
-  const room = { cards: { claimed: 12, valid: 11 } };
-  assert.equal(cardCounts({ room, workshop: { admission: 'cards' } }).in_use, 11);
+test('revoked and reissued cards are not in use, even before the list has loaded', () => {
+  const room = { voters: 10, cards: { claimed: 12, valid: 11 } };
+  assert.equal(cardCounts({ room, workshop: { admission: 'cards' } }).in_use, 10);
 });

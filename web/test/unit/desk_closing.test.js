@@ -135,7 +135,7 @@ test('a decision waits for everyone who is checked in, or for the head count', (
     [30, { listed: 30 }, [true, '2'], 27],
     [30, { listed: 30 }, [true, 'beyond_head_count'], 25, 27],
   ]) {
-    const room = { item: 'v', voters: 25, connected: 25, here, checked_in, cards: { valid: 40, present } },
+    const room = { item: 'v', voters: present, connected: 25, here, checked_in, cards: { valid: 40, present } },
       state = stateOf([item], STAGE, {
         room,
         tallies: { 'v/1': { ballots: 25 } },

@@ -1,0 +1,11 @@
+// How many people can still vote. Pure.
+#pragma once
+
+#include <sawt/participation.hpp>
+
+namespace sawt {
+
+// Like `attendance_of`, but without the head count and without those whose voting card no longer works.
+workshop_attendance current_attendance(const workshop& state);
+
+}  // namespace sawt
