@@ -49,8 +49,9 @@ export function attendanceOf({ voted, devices, head_count = 0, members = Infinit
 /** The list may be a few seconds older than the room's totals. @param {State} state @returns {Counts['cards']} */
 export function cardCounts({ room, workshop }) {
   if (!room.cards || workshop?.admission !== 'cards') return undefined;
-  const { listed = 0, proxies = 0, lapsed = 0 } = room.checked_in ?? {};
-  const in_use = Math.max(0, (room.cards.present ?? room.cards.claimed ?? 0) - lapsed);
+  const used = room.cards.present ?? room.cards.claimed ?? 0;
+  const { listed = Math.max(0, used - (room.cards.revoked ?? 0)), proxies = 0, lapsed = 0 } = room.checked_in ?? {};
+  const in_use = Math.max(room.voters, used - lapsed);
   return { in_use: Math.min(in_use, room.people ?? room.voters), listed, proxies };
 }
 

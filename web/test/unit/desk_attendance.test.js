@@ -49,7 +49,9 @@ test('spare and revoked cards are not present, and a reissued one is present but
   assert.equal(cardCounts({ room, workshop: { admission: 'cards' } }).in_use, 2);
 });
 
-test('revoked and reissued cards are not in use, even before the list has loaded', () => {
-  const room = { voters: 10, cards: { claimed: 12, valid: 11 } };
-  assert.equal(cardCounts({ room, workshop: { admission: 'cards' } }).in_use, 10);
+test('a revoked and a reissued card are counted correctly while the list is missing or out of date', () => {
+  const cards = { claimed: 12, revoked: 1 },
+    counts = (room) => cardCounts({ room: { cards, ...room }, workshop: { admission: 'cards' } });
+  assert.deepEqual(counts({ voters: 10 }), { in_use: 10, listed: 11, proxies: 0 });
+  assert.equal(counts({ voters: 11, checked_in: { listed: 11, lapsed: 2 } }).in_use, 11, 'the new card was claimed');
 });
