@@ -151,7 +151,7 @@ test('turnout is of those who are here while voting is open, and fixed afterward
     'another vote is on the wall',
   );
   const with_cards = {
-    ...state({ here: 82, cards: { valid: 84 } }),
+    ...state({ here: 82, voters: 82, cards: { valid: 84 } }),
     workshop: { admission: 'cards' },
   };
   assert.deepEqual(words_of(with_cards, open), ['Voted: 80 of 84', '2 have not voted yet']);
