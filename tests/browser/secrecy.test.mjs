@@ -69,7 +69,9 @@ function linked(ballots) {
       if (!seen.has(text)) seen.set(text, new Map());
       seen.get(text).set(item, (seen.get(text).get(item) ?? 0) + 1);
     }
+  // A minute that begins just before a vote's last ballot is shared with the next vote's ballots, whoever cast them.
   return [...seen]
+    .filter(([text]) => !/\d\d:\d\d:00(?![.\d])/.test(text))
     .filter(([, items]) => items.size > 1 && [...items.values()].some((many) => many === 1))
     .map(([text]) => text);
 }
