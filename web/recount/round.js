@@ -96,13 +96,24 @@ export const hasCountedBallot = (item, round) =>
   turnoutOf(fileOf(item, distinctBallots(round), round.limits)).counted !== '0';
 
 /**
+ * A spoiled paper of a group that has no share stays invalid when the group is counted without weights.
+ * @param {Item} item @param {Round} round @param {string[]} groups
+ */
+const ballotsOfGroups = (item, round, groups) =>
+  distinctBallots(round)
+    .filter(({ group = '' }) => groups.includes(group))
+    .map((ballot) =>
+      'spoiled' in ballot && !isValid(item, {}, ballot.group ?? '') ? { ...ballot, weight: -1 } : ballot,
+    );
+
+/**
  * @param {Item} item @param {Round} round
  * @param {string[]} [groups] only these, counted as if nobody else had voted, and without group weights
  * @param {Record<string, unknown>} [changes] to the vote's parameters
  * @returns {Result}
  */
 export function countRound(item, round, groups, changes) {
-  const ballots = distinctBallots(round).filter(({ group = '' }) => !groups || groups.includes(group)),
+  const ballots = groups ? ballotsOfGroups(item, round, groups) : distinctBallots(round),
     scope = groups
       ? { group_weights: {}, group_mode: 'multiplier' }
       : { eligible: eligibleOf(item, round), quorum: rulesIn(item, round).quorum },

@@ -62,6 +62,12 @@ test('simulated workshops of every method are not accused', () => {
   assert.equal(accused.length, 0, accused.join('\n'));
 });
 
+test('a spoiled paper of a group without a share is invalid in that group too', () => {
+  const { log, book, results } = simulate('seq_pav', 1237);
+  assert.match(log, /"group_mode":"share".*\{"spoiled":true\},"group":"east"/s, 'the seed still makes this case');
+  assert.deepEqual(differencesIn(book, results), []);
+});
+
 test('the simulated workshops reach every decision and every kind of correction', () => {
   const all = JSON.stringify(workshops.map(({ results }) => results)),
     decisions = ['adopted', 'rejected', 'tied', 'no-quorum', 'void', 'opinion', 'withheld', 'empty'],
