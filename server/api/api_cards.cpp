@@ -1,6 +1,7 @@
 // The console's list of voting cards.
 #include "server/api/api.hpp"
 
+#include "server/disclosure/visible_voter.hpp"
 #include "server/hall/join_sheet.hpp"
 
 #include <nlohmann/json.hpp>
@@ -12,13 +13,28 @@ namespace {
 constexpr std::size_t cards_per_page = 100;
 constexpr std::size_t card_url_bytes_max = 300;  // a QR code of more would be too fine to print
 
-nlohmann::json card_view(const voting_card& card, const core::identity& identities, const std::string& url) {
+struct listed_card {
+    voting_card card;
+    std::vector<std::string> too_late;  // the open votes in which its holder cannot vote
+};
+
+listed_card listed_card_of(const workshop& state, const voting_card& card) {
+    listed_card listed{card, {}};
+    if (card.holder.empty() || card.earlier_holders.empty()) return listed;
+    for (const auto& it : state.items())
+        if (disclosure::is_card_blocked(*it, card)) listed.too_late.push_back(it->plan.id);
+    return listed;
+}
+
+nlohmann::json card_view(const listed_card& listed, const core::identity& identities, const std::string& url) {
+    const voting_card& card = listed.card;
     const char* const state = card.is_revoked ? "revoked" : card.holder.empty() ? "unclaimed" : "claimed";
     nlohmann::json view{{"card", card.number}, {"generation", card.generation}, {"state", state},
         {"code", identities.card_code(card.number, card.generation)}};
     if (!card.group.empty()) view["group"] = card.group;
     if (card.is_on_paper) view["on_paper"] = true;
     if (card.claimed_at != 0) view["claimed_at"] = card.claimed_at * 1000;
+    if (!listed.too_late.empty()) view["too_late"] = listed.too_late;
     if (!url.empty()) view["qr"] = qr_json(url + "#card=" + view["code"].get<std::string>());
     return view;
 }
@@ -36,13 +52,14 @@ void api::list_cards(const net::request& asked, room_host* host, const answer& d
     const bool is_ticket = asked.bearer.find('.') != std::string::npos;
     host->query([this, done, first, count, url, is_ticket, identities = host->identities()](room_queries& room) {
         const std::vector<voting_card>& all = room.state().cards().all();
-        std::vector<voting_card> page;
-        for (std::uint64_t i = first - 1; i < all.size() && page.size() < count; ++i) page.push_back(all[i]);
+        std::vector<listed_card> page;
+        for (std::uint64_t i = first - 1; i < all.size() && page.size() < count; ++i)
+            page.push_back(listed_card_of(room.state(), all[i]));
         // Codes and QR codes take too long to make on an event loop.
         rooms_.draw_page(
             room.state().code(), [done, url, is_ticket, identities, page = std::move(page), issued = all.size()] {
                 nlohmann::json cards = nlohmann::json::array();
-                for (const voting_card& card : page) cards.push_back(card_view(card, *identities, url));
+                for (const listed_card& card : page) cards.push_back(card_view(card, *identities, url));
                 std::string body = nlohmann::json{{"issued", issued}, {"cards", std::move(cards)}}.dump();
                 if (is_ticket)
                     body = core::veiled_json(body, identities->keys().facilitator, core::to_text(random_16()));

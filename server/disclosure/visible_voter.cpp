@@ -103,4 +103,9 @@ bool is_too_late_for(const item_state& vote, const voting_card& card) {
         !is_by_tables(vote.plan) && card_registry::is_too_late(card, vote.now().opened);
 }
 
+bool is_card_blocked(const item_state& vote, const voting_card& card) {
+    return is_too_late_for(vote, card) && vote.now().status == item_status::open && !card.is_on_paper &&
+        vote.now().paper != paper_mode::only;
+}
+
 }  // namespace sawt::disclosure

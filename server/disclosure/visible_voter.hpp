@@ -77,4 +77,7 @@ private:
 // counted per person, so nobody is too late for them.
 bool is_too_late_for(const item_state& vote, const voting_card& card);
 
+// Whether a reissue or revocation keeps the card out of an open round. It does not stop a paper ballot.
+bool is_card_blocked(const item_state& vote, const voting_card& card);
+
 }  // namespace sawt::disclosure

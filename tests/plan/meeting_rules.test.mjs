@@ -12,7 +12,7 @@ import { empty, reduce } from '../../web/shared/store.js';
 import { cardCodes } from '../browser/room/audience.mjs';
 import { agendaOf, poll } from '../support/agenda.mjs';
 import { Voter, connect } from '../support/client.mjs';
-import { admin } from '../support/http.mjs';
+import { admin, request } from '../support/http.mjs';
 import { StrategyDay } from './strategy_day.mjs';
 import { paragraphsOf, unzipped } from './word_file.mjs';
 
@@ -124,6 +124,35 @@ test('a majority is of the votes cast, those present or all members', async (t) 
   assert.match(await minutesOf(day), /Participants: 9 .*Highest attendance at a vote: 14/);
   for (const head_count of [140, 14]) await day.desk.act('agenda', { what: { head_count } });
   assert.doesNotMatch(await minutesOf(day), /Highest attendance/, 'a corrected head count leaves no trace');
+});
+
+test('the list of cards and the minutes say when a reissue keeps a card out of a round', async (t) => {
+  const day = await open(t, { settings: { admission: 'cards' }, items: [motion('m')] }, 0);
+  async function claim(number, token) {
+    const phone = await connect(day.running, { card: (await cardCodes(day.running))[number - 1], token });
+    phone.close();
+    return phone.welcome.you.token;
+  }
+  async function blocked() {
+    const { code, keys } = day.running,
+      list = await request(day.running, `/api/workshops/${code}/cards`, { key: keys.facilitator });
+    return (await list.json()).cards.flatMap(({ card, too_late }) => (too_late ? [[card, too_late]] : []));
+  }
+  await day.desk.act('cards', { count: 4 });
+  const token = await claim(1);
+  for (const card of [2, 3]) await claim(card);
+  await day.desk.act('open', { item: 'm' });
+  for (const card of [1, 2, 4]) await day.desk.act('reissue', { card });
+  await day.desk.act('revoke', { card: 3 });
+  await claim(1, token);
+  for (const card of [2, 4]) await claim(card);
+  assert.deepEqual(await blocked(), [[2, ['m']]], 'the same phone and an unused card can still vote');
+  for (const command of ['close', 'round', 'open']) await day.desk.act(command, { item: 'm' });
+  assert.deepEqual(await blocked(), []);
+  await day.desk.act('close', { item: 'm' });
+  const minutes = await minutesOf(day);
+  assert.match(minutes, /could no longer vote in round 1, because .* after it opened: 2\./);
+  assert.doesNotMatch(minutes, /could no longer vote in round 2/);
 });
 
 test('spare cards are neither members nor present', async (t) => {

@@ -75,6 +75,7 @@ std::string what_happened(const voice& in, const decision& of, const result_even
         case event_kind::tie_break:
             return event.options.empty() ? std::string(in(words::history_tie_break_withdrawn))
                                          : in(words::history_tie_broken, subject);
+        case event_kind::cards_blocked: return in(words::history_cards_blocked, round, in.number(event.blocked_cards));
         case event_kind::groups_changed: break;
     }
     return sentences({groups_sentence(in, words::history_groups_added, event.added),
@@ -88,8 +89,8 @@ bool has_lapsed(const decision& of, const result_event& event) {
 }
 
 history_line event_line(const voice& in, const decision& of, const result_event& event) {
-    constexpr std::array<std::string_view, 8> kinds{
-        "reopened", "new-round", "official-round", "annulled", "restored", "excluded", "tie-break", "groups-changed"};
+    constexpr std::array<std::string_view, 9> kinds{"reopened", "new-round", "official-round", "annulled", "restored",
+        "excluded", "tie-break", "groups-changed", "cards-blocked"};
     const earlier_result& before = event.before;
     return {&of, kinds.at(static_cast<std::size_t>(event.is)), event.entry, event.at,
         sentences({what_happened(in, of, event),

@@ -1,5 +1,7 @@
 #include "server/export/content/result_history.hpp"
 
+#include "server/disclosure/visible_voter.hpp"
+
 #include <sawt/content.hpp>
 
 #include <algorithm>
@@ -61,6 +63,13 @@ std::optional<result_event> begin_event(const workshop& state, const entry& what
         case deed::update:
             event.is = kind::groups_changed;
             event.removed = it->plan.options;
+            return event;
+        case deed::close:
+            if (!decides(it->plan)) return std::nullopt;
+            event.is = kind::cards_blocked;
+            for (const voting_card& card : state.cards().all())
+                if (disclosure::is_card_blocked(*it, card)) ++event.blocked_cards;
+            if (event.blocked_cards == 0) return std::nullopt;
             return event;
         default: return std::nullopt;
     }

@@ -29,7 +29,8 @@ struct result_event {
         restored,
         excluded,
         tie_break,
-        groups_changed
+        groups_changed,
+        cards_blocked
     };
 
     kind is = kind::reopened;
@@ -42,6 +43,7 @@ struct result_event {
     local_text reason{};                     // of an annulment
     std::uint64_t excluded = 0;              // late joiners whose ballots do not count afterwards
     std::vector<option> added{}, removed{};  // working groups
+    std::uint64_t blocked_cards = 0;         // that could not vote at the close, after a reissue or revocation
 };
 
 // Call before a command is applied. Nothing if it cannot change a result.

@@ -18,7 +18,8 @@ export const isPresent = ({ claimed_at, on_paper, row }) =>
 
 /**
  * Valid cards that are `in_use`, `listed` as present, or neither but held by `proxies`. A `lapsed` card was claimed, and is out of
- * use since it was revoked or reissued. @param {Attendee[]} attendees
+ * use since it was revoked or reissued. `too_late` has an open vote's id once for each card that cannot vote in it.
+ * @param {Attendee[]} attendees
  */
 export function listTotals(attendees) {
   const valid = attendees.filter(({ state }) => state !== 'revoked'),
@@ -28,6 +29,7 @@ export function listTotals(attendees) {
     listed: valid.filter(isPresent).length,
     proxies: valid.filter((one) => one.row?.proxy && !isPresent(one)).length,
     lapsed: attendees.filter((one) => one.claimed_at !== undefined && !in_use.has(one)).length,
+    too_late: valid.flatMap((one) => one.too_late ?? []),
   };
 }
 

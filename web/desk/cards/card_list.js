@@ -14,6 +14,7 @@ import { askOrThrow } from '../state/ask.js';
  * @property {string} [group]
  * @property {boolean} [on_paper]
  * @property {number} [claimed_at] when it was first claimed
+ * @property {string[]} [too_late] the open votes in which its new holder cannot vote
  * @property {import('../../shared/wire.js').Qr} [qr]
  */
 /** @typedef {{card: number, name: string, org?: string, proxy?: string, present?: boolean}} Row */

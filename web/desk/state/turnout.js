@@ -11,7 +11,7 @@ import { progressOf, tablesOf } from '../projects/model.js';
 import { attendanceAt } from './attendance.js';
 import { verbOf } from './verbs.js';
 
-/** @typedef {{voted: number, of: number, here: boolean, present?: number, incomplete?: number, cut_off?: number, tablet?: number, papers?: number, proxies?: number, uncounted?: number, by_head_count?: boolean, channels?: import('../../shared/wire.js').Channels}} Turnout here: of those who are here now; present: how many those are, where `of` is a fixed electorate; incomplete: projects with gaps; cut_off: online participants who cannot vote; tablet: people who used the shared tablet before and have not in this round; papers: those of the missing who vote on paper; proxies, uncounted: as in Attendance */
+/** @typedef {{voted: number, of: number, here: boolean, present?: number, incomplete?: number, cut_off?: number, tablet?: number, papers?: number, too_late?: number, proxies?: number, uncounted?: number, by_head_count?: boolean, channels?: import('../../shared/wire.js').Channels}} Turnout here: of those who are here now; present: how many those are, where `of` is a fixed electorate; incomplete: projects with gaps; cut_off: online participants who cannot vote; tablet: people who used the shared tablet before and have not in this round; papers: those of the missing who vote on paper; too_late: reissued cards that cannot vote in this round; proxies, uncounted: as in Attendance */
 
 /** The shared tablet's users have no connection to count, so its busiest round says how many they are. @param {Item[]} items */
 const tabletUsers = (items) =>
@@ -70,6 +70,7 @@ export function turnoutOf(state, item, round = item.round) {
   const awaits_tablet =
       item.status === 'open' && round === item.round && !is_growing && !isByTables(item) && !isPaperOnly(item),
     tablet = awaits_tablet ? Math.min(awaitedOnTablet(state, item), by_head_count ? attendance.awaited : Infinity) : 0;
+  const too_late = here && room.checked_in?.too_late?.filter((id) => id === item.id).length;
   return {
     voted,
     of,
@@ -80,6 +81,7 @@ export function turnoutOf(state, item, round = item.round) {
     ...(cut_off > 0 ? { cut_off } : {}),
     ...(tablet > 0 ? { tablet } : {}),
     ...(papers > 0 ? { papers } : {}),
+    ...(too_late ? { too_late } : {}),
     ...(tally?.channels ? { channels: tally.channels } : {}),
   };
 }
@@ -103,6 +105,7 @@ export function missingWords(i18n, item, turnout) {
     papers && i18n.t('paper_waiting', { count: papers }),
     tablet && i18n.t('tablet_waiting', { count: tablet }),
     cut_off && i18n.t('online_waiting', { count: cut_off }),
+    of > voted && turnout.too_late && i18n.t('cards_blocked', { count: turnout.too_late }),
   ].filter(Boolean);
   if (waiting.length > 0) return waiting.join(' · ');
   if (incomplete) return i18n.t('projects_incomplete', { n: incomplete });

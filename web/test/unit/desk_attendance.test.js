@@ -44,7 +44,7 @@ test('spare and revoked cards are not present, and a reissued one is present but
     { state: 'revoked', claimed_at: 1, row: { present: true } },
     { state: 'revoked', row: { proxy: 'Sample' } },
   ]);
-  assert.deepEqual(checked_in, { in_use: 2, listed: 4, proxies: 1, lapsed: 2 });
+  assert.deepEqual(checked_in, { in_use: 2, listed: 4, proxies: 1, lapsed: 2, too_late: [] });
   const room = { checked_in, voters: 1, people: 3, cards: { claimed: 3, present: 4 } };
   assert.equal(cardCounts({ room, workshop: { admission: 'cards' } }).in_use, 2);
 });
