@@ -11,6 +11,7 @@ import { connect } from '../support/client.mjs';
 import { admin } from '../support/http.mjs';
 import { cardCodes, seesElement } from './room/audience.mjs';
 import { settle, violations } from './room/axe.mjs';
+import { entersMode } from './room/editor.mjs';
 import { Desk, Phone } from './room/people.mjs';
 import { facilitator, inEachEngine, server } from './room/suite.mjs';
 
@@ -271,6 +272,33 @@ inEachEngine(
       );
       assert.deepEqual(await rosterOf(running), []);
       await seesTotal(desk, 'issued', 2);
+    });
+
+    test('a decision is repeated for a card that was reissued to another phone', async (t) => {
+      const plan = meeting();
+      plan.items[0].options.push({ id: 'b', text: 'B' });
+      Object.assign(plan.items[0], { role: 'motion', in_favour: 'a', secrecy: 'secret' });
+      const running = await server(t, plan),
+        chair = await facilitator(t, running);
+      const claim = async () => (await connect(running, { card: (await cardCodes(running))[0] })).close();
+      await chair.act('cards', { count: 6, group: 'makers' });
+      await claim();
+      await chair.act('open', { item: 'v' });
+      await chair.act('reissue', { card: 1 });
+      await claim();
+
+      const desk = await Desk.open(await place.context(t), running);
+      await desk.setsLanguage('en');
+      await entersMode(desk, 'present');
+      assert.match(await seesElement(desk, '[data-part="blocked-cards"]'), /cannot vote in this round: \D?1/);
+      await desk.click('[data-act="repeat-round"]');
+      assert.match(await seesElement(desk, '[data-dialog="repeat-round"]'), /can reveal how/);
+      await press(desk, 'repeat-round', 'repeat-round-sure');
+      await seesClosed(desk, 'repeat-round');
+      await desk.sees('the warning is gone', () => !document.querySelector('[data-part="blocked-cards"]'));
+      const [first, second] = (await facilitator(t, running)).welcome.workshop.items[0].rounds;
+      assert.match(first.void.en, /reissued voting card/);
+      assert.equal(second.status, 'open');
     });
   },
   ['chromium'],

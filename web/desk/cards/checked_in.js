@@ -39,7 +39,7 @@ export function createCheckedIn(desk, dispatch) {
     refresh() {
       const { workshop, order, items } = desk.state;
       if (workshop?.admission !== 'cards' || workshop.self_paced || desk.ui.mode !== 'present') return;
-      const open = order.filter((id) => items[id].status === 'open').join();
+      const open = order.flatMap((id) => (items[id].status === 'open' ? `${id}/${items[id].round}` : [])).join();
       if (open === last_open && performance.now() < due_at) return;
       last_open = open;
       due_at = performance.now() + REFRESH_MS;

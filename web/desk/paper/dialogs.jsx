@@ -9,7 +9,7 @@ import { Banner } from '../components/banner.jsx';
 import { useDesk } from '../components/context.js';
 import { ConfirmDialog, Dialog, confirmDialog, showDialog } from '../components/dialog.jsx';
 import { Note } from '../components/text.jsx';
-import { stockMessage } from '../editor/stock_texts.js';
+import { annulRound } from '../present/annul_round.js';
 import { askOrThrow } from '../state/ask.js';
 import { hasTooFewToClose } from '../state/warnings.js';
 import { ballotsIn, hasPaperBallot, peopleIn, pilesOf, takesPiles, uncountedPapers, usesPaper } from './rounds.js';
@@ -53,13 +53,8 @@ export function openTeller(desk, item) {
 async function changeToPaper(desk, id) {
   const now = () => desk.state.items[id];
   if (now().status === 'open' && isPaperOnly(now())) return;
-  if (now().status === 'open' && ballotsIn(desk.state, now()) > 0 && !keepsAnswers(now())) {
-    const reasons = (desk.state.workshop?.languages ?? []).map((lang) => [
-      lang,
-      stockMessage(lang, 'repeated_on_paper') ?? stockMessage('en', 'repeated_on_paper'),
-    ]);
-    await askOrThrow(desk, { do: 'void', item: id, round: now().round, text: Object.fromEntries(reasons) });
-  }
+  if (now().status === 'open' && ballotsIn(desk.state, now()) > 0 && !keepsAnswers(now()))
+    await annulRound(desk, now(), 'repeated_on_paper');
   if (now().status === 'closed') await askOrThrow(desk, { do: 'round', item: id });
   await askOrThrow(desk, { do: 'paper', item: id, mode: 'only' });
   await (now().status === 'waiting' ? desk.commands.open(now()) : desk.commands.show(now(), 'item', now().round));

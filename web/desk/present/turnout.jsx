@@ -6,6 +6,7 @@ import { presentInGroup } from '../../shared/outage.js';
 import { isByTables } from '../../shared/projects.js';
 import { secrecyOf } from '../../shared/secrecy.js';
 import { tallyOf } from '../../shared/store.js';
+import { BlockedCards } from '../cards/blocked_cards.jsx';
 import { useDesk } from '../components/context.js';
 import { Meter, Note, UserText } from '../components/text.jsx';
 import { QuorumStatus } from '../meeting/vote_rules.jsx';
@@ -41,6 +42,7 @@ export function Turnout({ vote }) {
           />
         )}
         {turnout && vote.status === 'open' && <p class="soft small">{missingWords(i18n, vote, turnout)}</p>}
+        {vote && turnout?.too_late && <BlockedCards vote={vote} count={turnout.too_late} />}
         {turnout && viewedRound(vote, ui) === vote.round && <QuorumStatus vote={vote} voted={turnout.voted} />}
         {is_frozen && (
           <p class="small late" data-since={since}>

@@ -70,7 +70,7 @@ export function turnoutOf(state, item, round = item.round) {
   const awaits_tablet =
       item.status === 'open' && round === item.round && !is_growing && !isByTables(item) && !isPaperOnly(item),
     tablet = awaits_tablet ? Math.min(awaitedOnTablet(state, item), by_head_count ? attendance.awaited : Infinity) : 0;
-  const too_late = here && room.checked_in?.too_late?.filter((id) => id === item.id).length;
+  const too_late = here && voted < present && room.checked_in?.too_late?.filter((id) => id === item.id).length;
   return {
     voted,
     of,
@@ -105,7 +105,6 @@ export function missingWords(i18n, item, turnout) {
     papers && i18n.t('paper_waiting', { count: papers }),
     tablet && i18n.t('tablet_waiting', { count: tablet }),
     cut_off && i18n.t('online_waiting', { count: cut_off }),
-    of > voted && turnout.too_late && i18n.t('cards_blocked', { count: turnout.too_late }),
   ].filter(Boolean);
   if (waiting.length > 0) return waiting.join(' · ');
   if (incomplete) return i18n.t('projects_incomplete', { n: incomplete });

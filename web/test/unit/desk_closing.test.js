@@ -130,7 +130,7 @@ test('a decision waits for everyone who is checked in, or for the head count', (
     [25, { listed: 30 }, [true, '5']],
     [27, { listed: 25 }, [true, '2']],
     [25, { listed: 25 }, [false, 'all_connected_voted']],
-    [26, { listed: 26, too_late: ['v'] }, [true, '1 · cards_blocked']],
+    [26, { listed: 26, too_late: ['v'] }, [true, 'cards_blocked']],
     [26, { listed: 26, too_late: ['other'] }, [true, '1']],
     [25, { listed: 25, too_late: ['v'] }, [false, 'all_connected_voted']],
     [25, { listed: 25, proxies: 1 }, [true, 'proxies_waiting']],

@@ -1,0 +1,38 @@
+// Warns that reissued cards cannot vote in the open round, and offers to repeat a decision before it has an outcome.
+
+import { Button } from '../components/button.jsx';
+import { useDesk } from '../components/context.js';
+import { confirmDialog } from '../components/dialog.jsx';
+import { annulRound } from '../present/annul_round.js';
+import { askOrThrow } from '../state/ask.js';
+
+/** Trying again after a failure continues, and never annuls a later round. @param {Desk} desk @param {Item} vote */
+async function repeatRound(desk, { id, round }) {
+  const now = () => desk.state.items[id];
+  if (now().round === round) {
+    await annulRound(desk, now(), 'repeated_for_card');
+    await askOrThrow(desk, { do: 'round', item: id });
+  }
+  if (now().status === 'waiting') await desk.commands.open(now());
+}
+
+/** @param {{vote: Item, count: number}} props */
+export function BlockedCards({ vote, count }) {
+  const desk = useDesk(),
+    { t } = desk,
+    title = t('update_repeat');
+  const confirm = () =>
+    confirmDialog(desk, {
+      name: 'repeat-round',
+      title,
+      text: t('cards_blocked_repeat'),
+      tone: 'danger',
+      run: () => repeatRound(desk, vote),
+    });
+  return (
+    <div class="stack gap-1 small" data-part="blocked-cards">
+      <p class="late">{t('cards_blocked', { count })}</p>
+      {vote.decides && <Button act="repeat-round" label={`${title}…`} run={confirm} />}
+    </div>
+  );
+}
