@@ -46,7 +46,7 @@ export function ItemHeading({ item, round }) {
           />
         )}
         {(item.round > 1 || round > 1) && <Chip text={t('round', { n: round })} />}
-        {item.status !== 'waiting' && (
+        {item.status !== 'waiting' && (round === item.round || round === item.stands) && (
           <Chip
             data-seen={item.revealed || undefined}
             text={
