@@ -16,8 +16,8 @@ async function repeatRound(desk, { id, round }) {
   if (now().status === 'waiting') await desk.commands.open(now());
 }
 
-/** @param {{vote: Item, count: number}} props */
-export function BlockedCards({ vote, count }) {
+/** @param {{vote: Item, text: string}} props */
+export function BlockedCards({ vote, text }) {
   const desk = useDesk(),
     { t } = desk,
     title = t('update_repeat');
@@ -31,7 +31,7 @@ export function BlockedCards({ vote, count }) {
     });
   return (
     <div class="stack gap-1 small" data-part="blocked-cards">
-      <p class="late">{t('cards_blocked', { count })}</p>
+      <p class="late">{text}</p>
       {vote.decides && <Button act="repeat-round" label={`${title}…`} run={confirm} />}
     </div>
   );

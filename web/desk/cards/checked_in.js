@@ -13,7 +13,7 @@ const REFRESH_MS = 10_000;
 export function createCheckedIn(desk, dispatch) {
   /** @type {ReturnType<typeof listTotals> | undefined} */
   let checked_in;
-  let last_open = '',
+  let last_seen = '',
     due_at = 0;
 
   /** @param {Parameters<typeof attendeesOf>[0]} loaded */
@@ -35,13 +35,15 @@ export function createCheckedIn(desk, dispatch) {
       if (room && room.cards && checked_in !== undefined) room.checked_in = checked_in;
     },
 
-    /** Reads the list if a vote has opened or closed, or the number is old. A failure keeps the last number. */
+    /** Reads the list if a vote has opened or closed, a card has changed hands, or the number is old. A failure keeps the last number. */
     refresh() {
-      const { workshop, order, items } = desk.state;
+      const { workshop, order, items, room } = desk.state;
       if (workshop?.admission !== 'cards' || workshop.self_paced || desk.ui.mode !== 'present') return;
       const open = order.flatMap((id) => (items[id].status === 'open' ? `${id}/${items[id].round}` : [])).join();
-      if (open === last_open && performance.now() < due_at) return;
-      last_open = open;
+      const without_holder = (room.cards?.claimed ?? 0) - room.voters,
+        seen = `${open} ${without_holder}`;
+      if (seen === last_seen && performance.now() < due_at) return;
+      last_seen = seen;
       due_at = performance.now() + REFRESH_MS;
       list.load().catch(() => {});
     },

@@ -41,8 +41,10 @@ export function Turnout({ vote }) {
             text={channelWords(i18n, turnout.channels, vote.rounds?.[viewedRound(vote, ui) - 1])}
           />
         )}
-        {turnout && vote.status === 'open' && <p class="soft small">{missingWords(i18n, vote, turnout)}</p>}
-        {vote && turnout?.too_late && <BlockedCards vote={vote} count={turnout.too_late} />}
+        {turnout && vote.status === 'open' && !turnout.too_late && (
+          <p class="soft small">{missingWords(i18n, vote, turnout)}</p>
+        )}
+        {vote && turnout?.too_late && <BlockedCards vote={vote} text={missingWords(i18n, vote, turnout)} />}
         {turnout && viewedRound(vote, ui) === vote.round && <QuorumStatus vote={vote} voted={turnout.voted} />}
         {is_frozen && (
           <p class="small late" data-since={since}>

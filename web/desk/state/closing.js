@@ -15,9 +15,7 @@ export const lacksQuorum = (state, item) => turnoutOf(state, item).voted < (quor
 
 /** Why closing needs a second press. @param {I18n} i18n @param {State} state @param {Item} item */
 export function closingWarning(i18n, state, item) {
-  const turnout = turnoutOf(state, item);
-  if (!lacksQuorum(state, item))
-    return turnout.too_late ? i18n.t('cards_blocked', { count: turnout.too_late }) : missingWords(i18n, item, turnout);
+  if (!lacksQuorum(state, item)) return missingWords(i18n, item, turnoutOf(state, item));
   return i18n.t(item.secrecy === 'secret' ? 'close_no_quorum_secret' : 'close_no_quorum');
 }
 

@@ -99,7 +99,8 @@ export function missingWords(i18n, item, turnout) {
   const { voted, of: all, present, incomplete, cut_off, tablet, papers, proxies, uncounted, by_head_count } = turnout;
   const of = present ?? all; // nobody waits for those who stayed away
   const waiting = [
-    of > voted && i18n.t(verbOf(item, 'not_yet'), { n: of - voted }),
+    turnout.too_late && i18n.t('cards_blocked', { count: turnout.too_late }),
+    of > voted + (turnout.too_late ?? 0) && i18n.t(verbOf(item, 'not_yet'), { n: of - voted }),
     proxies && i18n.t('proxies_waiting', { count: proxies }),
     uncounted && i18n.t('beyond_head_count', { count: uncounted }),
     papers && i18n.t('paper_waiting', { count: papers }),

@@ -131,6 +131,7 @@ test('a decision waits for everyone who is checked in, or for the head count', (
     [27, { listed: 25 }, [true, '2']],
     [25, { listed: 25 }, [false, 'all_connected_voted']],
     [26, { listed: 26, too_late: ['v'] }, [true, 'cards_blocked']],
+    [28, { listed: 28, too_late: ['v'] }, [true, 'cards_blocked · 3']],
     [26, { listed: 26, too_late: ['other'] }, [true, '1']],
     [25, { listed: 25, too_late: ['v'] }, [false, 'all_connected_voted']],
     [25, { listed: 25, proxies: 1 }, [true, 'proxies_waiting']],
