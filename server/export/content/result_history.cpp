@@ -26,6 +26,15 @@ const vote_round* replaced_round(const item_state& it) {
     return last == it.rounds.rend() ? nullptr : &*last;
 }
 
+std::optional<result_event> blocked_cards_event(const workshop& state, const item_state& it, result_event event) {
+    if (!decides(it.plan)) return std::nullopt;
+    event.is = result_event::kind::cards_blocked;
+    for (const voting_card& card : state.cards().all())
+        if (disclosure::is_card_blocked(it, card)) ++event.blocked_cards;
+    if (event.blocked_cards == 0) return std::nullopt;
+    return event;
+}
+
 }  // namespace
 
 std::optional<result_event> begin_event(const workshop& state, const entry& what, const act& command) {
@@ -64,13 +73,7 @@ std::optional<result_event> begin_event(const workshop& state, const entry& what
             event.is = kind::groups_changed;
             event.removed = it->plan.options;
             return event;
-        case deed::close:
-            if (!decides(it->plan)) return std::nullopt;
-            event.is = kind::cards_blocked;
-            for (const voting_card& card : state.cards().all())
-                if (disclosure::is_card_blocked(*it, card)) ++event.blocked_cards;
-            if (event.blocked_cards == 0) return std::nullopt;
-            return event;
+        case deed::close: return blocked_cards_event(state, *it, std::move(event));
         default: return std::nullopt;
     }
     event.before = result_of(state, *it, *before);
