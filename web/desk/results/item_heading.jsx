@@ -32,6 +32,7 @@ export function ItemHeading({ item, round }) {
   const is_public = item.secrecy === 'named' || isByTables(item) || (item.status === 'closed' && item.revealed),
     rare = is_public || warningFor(state, item, false)?.kind === 'live_weight' ? [] : rareWeights(state, item),
     groups = joinFacts(...rare.map(({ name }) => i18n.pick(name).text));
+  const too_few = item.status !== 'waiting' && tooFewAnswersText(i18n, state, item, tallyOf(state, item.id, round));
   return (
     <div class="now-head stack gap-1">
       {title}
@@ -46,13 +47,10 @@ export function ItemHeading({ item, round }) {
           />
         )}
         {(item.round > 1 || round > 1) && <Chip text={t('round', { n: round })} />}
-        {item.status !== 'waiting' && (round === item.round || round === item.stands) && (
+        {item.status !== 'waiting' && (round === item.round || too_few) && (
           <Chip
             data-seen={item.revealed || undefined}
-            text={
-              tooFewAnswersText(i18n, state, item, tallyOf(state, item.id, round)) ||
-              t(seen, { first: 2 * batchSizeOf(state.workshop, item) })
-            }
+            text={too_few || t(seen, { first: 2 * batchSizeOf(state.workshop, item) })}
           />
         )}
         <span class="rule soft small">{joinFacts(...ruleParts(i18n, item), waitsWords(i18n, state, item))}</span>
