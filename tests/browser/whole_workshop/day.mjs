@@ -17,6 +17,7 @@ import {
   holdResults,
   lookBack,
   reopenPriorities,
+  repeatForBorrowedPhone,
 } from './detours.mjs';
 import { readConsole } from './page_probes.mjs';
 import { keepsSettings } from './settings.mjs';
@@ -111,6 +112,7 @@ async function planMistakes(workshop) {
 
 /** @param {Workshop} workshop */
 async function collectBallots(workshop, key, id, mistakes) {
+  await repeatForBorrowedPhone(workshop, id);
   const item = await workshop.item(id),
     half = workshop.crowd.length >> 1,
     early = await earlyVoters(workshop, item),

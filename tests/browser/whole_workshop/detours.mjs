@@ -2,6 +2,7 @@
 
 import { call } from '../../support/http.mjs';
 import { until } from '../../support/until.mjs';
+import { cardCodes } from '../room/audience.mjs';
 import { savesDialog } from '../room/presenting.mjs';
 import { MISTYPED_NUMBER, voteOnProtocol } from './voting.mjs';
 
@@ -80,6 +81,29 @@ export async function closeWithListedCount(workshop, key, id) {
   await desk.page.eval(() => document.activeElement.blur());
 }
 
+/** A card is reissued during the day's first decision, so the facilitator repeats it. @param {Workshop} workshop @param {string} id */
+export async function repeatForBorrowedPhone(workshop, id) {
+  const { desk, screens, detours, model, scenario, crowd } = workshop;
+  if (!detours.borrowed_phone || model.repeated || !scenario.cards || scenario.survey || crowd.length < 3) return;
+  const item = await workshop.item(id),
+    [borrower] = crowd;
+  if (!item.decides) return;
+  await voteOnProtocol(workshop, item, 2, 3);
+  model.ballots.delete(id); // no result may count that ballot
+  borrower.leave();
+  await workshop.remote.act('reissue', { card: 2 });
+  Object.assign(borrower.hello, { token: undefined, card: (await cardCodes(workshop.running))[1] });
+  await borrower.connect();
+  await desk.sees('the console warns', () => !!document.querySelector('[data-part="blocked-cards"]'));
+  await screens.look('a card cannot vote', { console: 0.5 });
+  await desk.click('[data-act="repeat-round"]');
+  await screens.look('repeating a decision');
+  await savesDialog(desk, 'repeat-round-sure');
+  await desk.seesStatus('open');
+  model.repeated = id;
+  await desk.page.eval(() => document.activeElement.blur());
+}
+
 /** Shows the first item again while a vote is open. @param {Workshop} workshop @param {NextKey} key */
 export async function lookBack(workshop, key, { id }) {
   const earlier = (await workshop.state()).items.find(({ deck, questions }) => !deck && !questions);
@@ -107,7 +131,7 @@ export async function earlyVoters(workshop, item) {
 /** The others vote after all, for the option that came last. @param {Workshop} workshop @param {string} id @param {number} from */
 export async function reopenPriorities(workshop, id, from) {
   const { desk, model, screens } = workshop,
-    { ranking } = (await workshop.running.results()).items.find((item) => item.id === id).rounds[0].result;
+    { ranking } = (await workshop.running.results()).items.find((item) => item.id === id).rounds.at(-1).result;
   await desk.selects(id);
   await desk.presses('open-again');
   await desk.click('[data-act="reopen-sure"]');

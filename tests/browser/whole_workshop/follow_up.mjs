@@ -82,10 +82,10 @@ function verifyWithCommand({ faults, model, scenario }, log, key) {
   faults.compare('verification', 'sawt verify: refused entries', counts?.refused, {});
   for (const [id, ballots] of model.ballots) {
     const { method, rounds } = results.items.find((item) => item.id === id),
-      [{ check, result }] = rounds,
+      { check, result } = rounds.at(-1),
       shown = model.shown.get(id);
     const compare = (what, ...values) => faults.compare('verification', `sawt verify: ${what} of ${id}`, ...values);
-    if (method !== 'sheets') compare('ballots', rounds[0].ballots, ballots.length);
+    if (method !== 'sheets') compare('ballots', rounds.at(-1).ballots, ballots.length);
     if (shown?.check) compare('check code on the screen', shown.check.match(/\w{4}-\w{4}/)?.[0], check);
     for (const [option, count] of Object.entries(shown?.counts ?? {}))
       compare(`${option} on the projector`, count, String(result.scores[option]));
@@ -111,8 +111,10 @@ function readRounds() {
 async function verifyInBrowser(workshop, context, log, key) {
   const { running, screens, faults, random } = workshop,
     lang = random.pick('results language', ['ar', 'en']);
-  const closed = (await running.results()).items.filter(({ rounds }) => rounds[0]?.check);
-  const expected = Object.fromEntries(closed.map(({ id, rounds }) => [id, { check: rounds[0].check, differs: false }]));
+  const closed = (await running.results()).items.filter(({ rounds }) => rounds.at(-1)?.check);
+  const expected = Object.fromEntries(
+    closed.map(({ id, rounds }) => [id, { check: rounds.at(-1).check, differs: false }]),
+  );
 
   const records = new Records(await screens.newPage(context, 'results page')),
     { page } = records;

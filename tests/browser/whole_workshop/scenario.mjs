@@ -56,6 +56,7 @@ const DETOURS = {
   leaves_poll_open: [true, false],
   holds_results: [true, false],
   look_back: [true, false],
+  borrowed_phone: [true, false],
 };
 
 export const detoursOf = (seed) =>

@@ -38,6 +38,8 @@ export class Workshop {
     annulled: new Set(),
     /** @type {string | undefined} the live vote whose results the facilitator held until the reveal */
     held_back: undefined,
+    /** @type {string | undefined} the decision that was repeated for a reissued card */
+    repeated: undefined,
   };
 
   constructor(seed) {
