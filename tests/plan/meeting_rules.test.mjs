@@ -155,6 +155,22 @@ test('the list of cards and the minutes say when a reissue keeps a card out of a
   assert.doesNotMatch(minutes, /could no longer vote in round 2/);
 });
 
+for (const [name, annulled, official, differs] of [
+  ['passed, and then failed', 'aaaaabbb', 'aaaabbbb', true],
+  ['failed, and then passed', 'aaaabbbb', 'aaaaabbb', true],
+  ['passed twice', 'aaaaabbb', 'aaaaaabb', false],
+  ['had no quorum, and then passed', 'bbbbbb', 'aaaaabbb', false],
+  ['had too few secret ballots to count', 'b', 'aaaaabbb', false],
+])
+  test(`an annulled round is compared by its ballots: the motion ${name}`, async (t) => {
+    const day = await open(t, { items: [motion('m')] });
+    await day.holds('m', ballots(annulled));
+    await day.desk.act('void', { item: 'm', text: 'Sample reason' });
+    await day.desk.act('round', { item: 'm' });
+    await day.holds('m', ballots(official), 2);
+    assert.match(await minutesOf(day), differs ? /had a different outcome/ : /was held more than once/);
+  });
+
 test('spare cards are neither members nor present', async (t) => {
   const day = await open(t, { settings: { admission: 'cards' }, items: [twoThirdsOf('present')] }, 0);
   await day.desk.act('cards', { count: 20 });

@@ -1,5 +1,6 @@
 #include <sawt/notice.hpp>
 
+#include "server/record/results/annulled_verdict.hpp"
 #include "server/record/results/notice_kinds.hpp"
 #include "server/record/results/plan_projects.hpp"
 #include "server/record/state/hidden_text.hpp"
@@ -216,8 +217,11 @@ private:
         for (const vote_round& other : it_.rounds) {
             if (&other == &round_ || !other.has_ballots() || other.status != item_status::closed) continue;
             is_repeated = true;
-            if (round_.paper == paper_mode::only && !other.annulled.empty()) continue;  // it was cut short
-            const auto adopted = count_of(other).decided.options;
+            const verdict outcome = verdict_without_annulment(vote_, other, count_of(other).counted);
+            const bool is_incomplete = round_.paper == paper_mode::only || outcome.is == verdict::kind::no_quorum ||
+                outcome.is == verdict::kind::withheld;
+            if (!other.annulled.empty() && is_incomplete) continue;
+            const auto& adopted = outcome.options;
             differs = differs ||
                 !std::is_permutation(adopted.begin(), adopted.end(), decided.options.begin(), decided.options.end());
         }

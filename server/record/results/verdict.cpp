@@ -1,6 +1,7 @@
 #include <sawt/verdict.hpp>
 
 #include "server/record/counting/exact_json.hpp"
+#include "server/record/results/annulled_verdict.hpp"
 #include "server/record/results/majority_total.hpp"
 #include "server/record/counting/params.hpp"
 
@@ -49,7 +50,6 @@ public:
           majority_(majority_in(vote.params)) {}
 
     verdict say() {
-        if (!round_.annulled.empty()) return as(verdict::kind::annulled);
         if (round_.withheld_under > 0) {
             says_.needed = rational(round_.withheld_under);
             says_.best = rational(round_.by_voter().size() - round_.excluded.size());
@@ -285,8 +285,16 @@ bool decides(const item& vote) {
 
 std::optional<rational> required_majority(const item& vote) { return majority_in(vote.params).share; }
 
+verdict verdict_without_annulment(const item& vote, const vote_round& round, const round_result& counted) {
+    return judge(vote, round, counted).say();
+}
+
 verdict verdict_on(const item& vote, const vote_round& round, const round_result& counted) {
-    verdict says = judge(vote, round, counted).say();
+    verdict says;
+    if (round.annulled.empty())
+        says = verdict_without_annulment(vote, round, counted);
+    else
+        says.is = verdict::kind::annulled;
     says.excluded = round.excluded.size();
     return says;
 }
