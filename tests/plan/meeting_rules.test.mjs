@@ -155,6 +155,26 @@ test('the list of cards and the minutes say when a reissue keeps a card out of a
   assert.doesNotMatch(minutes, /could no longer vote in round 2/);
 });
 
+test('someone who votes and then moves to another phone is present once', async (t) => {
+  const agenda = { meeting: {}, settings: { admission: 'cards' }, groups: [{ id: 'g', name: 'G' }] },
+    day = await open(t, { ...agenda, items: [motion('m')] }, 0);
+  async function claim(number) {
+    const phone = await connect(day.running, { card: (await cardCodes(day.running))[number - 1] });
+    t.after(() => phone.close());
+    return phone;
+  }
+  await day.desk.act('cards', { count: 4, group: 'g' });
+  const first = await claim(1);
+  await claim(2);
+  await day.desk.act('open', { item: 'm' });
+  await first.request({ type: 'cast', item: 'm', round: 1, ballot: { choice: 'a' } });
+  await day.desk.act('reissue', { card: 1 });
+  assert.equal((await welcomeOf(day)).room.here, 2);
+  await claim(1);
+  const { voted, here, groups } = (await welcomeOf(day)).room;
+  assert.deepEqual([voted, here, groups[0].here], [1, 2, 2]);
+});
+
 for (const [name, annulled, official, differs] of [
   ['passed, and then failed', 'aaaaabbb', 'aaaabbbb', true],
   ['failed, and then passed', 'aaaabbbb', 'aaaaabbb', true],
