@@ -186,6 +186,7 @@ page pages::paper(const json& vote, const fields& entered, const std::string& no
     std::string form = hidden("key", key_) + hidden("round", at(vote, "round").dump()) +
         hidden("serial", entered.contains("serial") ? field(entered, "serial") : serial_);
     if (secrecy == "secret") form += paragraph("card", said(vote, words::secrecy_secret));
+    if (secrecy == "secret" && at(vote, "round") > 1) form += paragraph("card", say_(words::secrecy_repeated));
     if (secrecy == "named" && !asks_name(vote)) form += paragraph("card", say_(words::secrecy_card));
     if (asks_name(vote))
         form += paragraph("card", said(vote, words::secrecy_named)) +

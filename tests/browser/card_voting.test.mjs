@@ -120,6 +120,8 @@ inEachEngine(
       assert.equal(await isShown(other, '[data-action="send"]'), false);
       await desk.act('close', { item: 'one' });
       assert.equal((await result('one')).ballots, 1);
+      await desk.act('hide', { item: 'one' });
+      assert.match(await seesElement(other, 'main [data-view="closed"]'), /from this device|من هذا الجهاز/);
       await desk.act('round', { item: 'one' });
       await desk.act('open', { item: 'one' });
       await other.seesPaper();

@@ -287,7 +287,11 @@ inEachEngine(
       await byWire.act('open', { item: 'kept' });
       await phone.seesVote('سؤال kept');
       await phone.seesSecrecy('secret');
+      const warns = () => document.body.innerText.includes('تكشف مقارنة النتائج');
+      assert.equal(await phone.page.eval(warns), false);
       await phone.votes({ choice: 'b' });
+      for (const command of ['close', 'round', 'open']) await byWire.act(command, { item: 'kept' });
+      await phone.sees('a repeated secret vote has a warning', warns);
 
       await byWire.act('close', { item: 'kept' });
       await byWire.act('open', { item: 'again' });

@@ -224,6 +224,13 @@ for (const secrecy of ['pseudonymous', 'secret', 'named'])
       assert.deepEqual([page.code('check'), page.code('receipt')], [check, receipt.code('receipt')]);
   });
 
+test('only a repeated secret vote warns that its results can be compared', async (t) => {
+  const { running, desk } = await hall(t, withVote({ secrecy: 'secret' }), 'one');
+  assert.doesNotMatch((await join(running)).text, /can reveal your choice/);
+  for (const command of ['close', 'round', 'open']) await desk.act(command, { item: 'one' });
+  assert.match((await join(running)).text, /can reveal your choice/);
+});
+
 test('what two at one table write at once is joined', async (t) => {
   const options = ['1', '2'].map((id) => ({ id, text: hostile })),
     params = { each: 2, costs: [100, 500], money: '<img>' };

@@ -32,6 +32,7 @@ export function BlockedCards({ vote, text }) {
   return (
     <div class="stack gap-1 small" data-part="blocked-cards">
       <p class="late">{text}</p>
+      <p class="soft">{t('cards_blocked_counted')}</p>
       {vote.decides && <Button act="repeat-round" label={`${title}…`} run={confirm} />}
     </div>
   );

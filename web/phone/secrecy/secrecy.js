@@ -26,7 +26,8 @@ export function createSecrecy(context, given) {
     shown = /** @type {import('../../shared/wire.js').Item|undefined} */ (undefined);
   /** Null unless the field is in use. @returns {string|null} */
   const typed = () => context.session.storage.get(TYPED_NAME);
-  const line = el('p', { class: 'secrecy-line small' });
+  const line = el('p', { class: 'secrecy-line small' }),
+    repeated = el('p', { class: 'secrecy-line small' });
   const label = el('label', { for: 'voter-name', class: 'small' }),
     problem = el('p', { class: 'problem', id: 'name-problem', role: 'alert' });
   const input = el('input', {
@@ -55,7 +56,7 @@ export function createSecrecy(context, given) {
     onclick: edit,
   });
   const known = el('p', { class: 'name-known' }, el('span', null, as, ' ', mine), change);
-  const root = el('div', { class: 'secrecy' }, line, form, known);
+  const root = el('div', { class: 'secrecy' }, line, repeated, form, known);
   input.value = typed() ?? name();
 
   /** @param {Event} event */
@@ -87,10 +88,13 @@ export function createSecrecy(context, given) {
     /** @param {import('../../shared/wire.js').Item} item */
     update(item) {
       const card = context.session.storage.get('card'),
+        is_repeated = item.secrecy === 'secret' && item.round > 1,
         face = card ? 'none' : faceOf(item, name(), typed() !== null);
       shown = item;
       setAttr(root, 'data-secrecy', item.secrecy);
       setText(line, i18n.t(item.secrecy === 'secret' ? 'secrecy_secret' : card ? 'secrecy_card' : 'secrecy_named'));
+      setText(repeated, is_repeated ? i18n.t('secrecy_repeated') : '');
+      setShown(repeated, is_repeated);
       setShown(form, face === 'form');
       setText(label, i18n.t('name_label'));
       setText(button, i18n.t('name_give'));
