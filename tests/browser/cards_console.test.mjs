@@ -299,6 +299,15 @@ inEachEngine(
       const [first, second] = (await facilitator(t, running)).welcome.workshop.items[0].rounds;
       assert.match(first.void.en, /reissued voting card/);
       assert.equal(second.status, 'open');
+
+      await desk.presses('details');
+      assert.match(await seesElement(desk, '.now-head .chips'), /^Open[^]*Results (visible|hidden|appear)/);
+      await desk.click('[data-act="round-1"]');
+      await seesElement(desk, '.chip-status[data-status="closed"]');
+      assert.doesNotMatch(await seesElement(desk, '.now-head .chips'), /Results (visible|hidden|appear)/);
+      assert.match(await seesElement(desk, '[data-part="turnout"]'), /Round \D?2/);
+      await desk.presses('close');
+      await seesElement(desk, '.chip-status[data-status="open"]');
     });
   },
   ['chromium'],

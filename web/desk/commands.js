@@ -112,6 +112,7 @@ export function createCommands(desk, dialogs) {
   async function close(item, finish = closeNow) {
     if (item.status !== 'open' || desk.pending('close', item.id)) return;
     if (isSurvey(desk.state)) return dialogs.endSurvey();
+    if (item.id === currentItem(desk.state, desk.ui)?.id) desk.change({ round: null });
     if (uncountedPapers(item) > 0) return dialogs.unfinishedPiles(item);
     if (isCollecting(item, desk.clock()) || (promisesToCollect(item) && desk.pending('countdown', item.id))) return;
     const armed_ms = hasTooFewToClose(desk.state, item) || lacksQuorum(desk.state, item) ? ARMED_WARNING_MS : ARMED_MS;

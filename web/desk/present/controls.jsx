@@ -5,7 +5,7 @@ import { useDesk } from '../components/context.js';
 import { Menu } from '../components/menu.jsx';
 import { paperActs } from '../paper/steps.js';
 import { turnoutOf, turnoutWords } from '../state/turnout.js';
-import { isArmed, viewedRound } from '../state/ui.js';
+import { isArmed, turnoutRound, viewedRound } from '../state/ui.js';
 import { others, primary, reasonsActs, roundActs, toRecords } from './actions.js';
 import { Countdown } from './countdown.jsx';
 import { pageButtons } from './projector_buttons.js';
@@ -42,7 +42,7 @@ export function Controls({ item, offers_details }) {
       {ui.timing && item.status === 'open' && <Countdown key={item.id} item={item} />}
       <p class="turnout-mini num">
         {has_begun
-          ? turnoutWords(i18n, item, turnoutOf(state, item, round))
+          ? turnoutWords(i18n, item, turnoutOf(state, item, turnoutRound(item, ui)))
           : t('people_connected', { n: state.room.connected })}
       </p>
       <div class="acts-main" onClickCapture={ignoreDoubleClick}>

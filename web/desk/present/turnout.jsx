@@ -12,7 +12,7 @@ import { Meter, Note, UserText } from '../components/text.jsx';
 import { QuorumStatus } from '../meeting/vote_rules.jsx';
 import { cardCounts, figureWords } from '../state/attendance.js';
 import { missingWords, turnoutOf } from '../state/turnout.js';
-import { viewedRound } from '../state/ui.js';
+import { turnoutRound } from '../state/ui.js';
 import { verbOf } from '../state/verbs.js';
 
 /** @typedef {{vote: Item | null}} Props */
@@ -21,14 +21,17 @@ import { verbOf } from '../state/verbs.js';
 export function Turnout({ vote }) {
   const { t, i18n, state, ui } = useDesk(),
     { room, stage } = state;
-  const turnout = vote && turnoutOf(state, vote, viewedRound(vote, ui)),
+  const turnout = vote && turnoutOf(state, vote, turnoutRound(vote, ui)),
     is_secret = secrecyOf(vote) === 'secret',
     is_frozen = vote && stage.frozen && stage.item === vote.id && stage.round === vote.round,
     since = (vote && tallyOf(state, vote.id)?.since) ?? 0;
   return (
     <>
       <div class="room-part stack gap-1" data-part="turnout">
-        <h2 class="side-title">{t(vote ? verbOf(vote, 'have_voted') : 'connected')}</h2>
+        <h2 class="side-title">
+          {t(vote ? verbOf(vote, 'have_voted') : 'connected')}
+          {vote && vote.round > 1 && ` · ${t('round', { n: turnoutRound(vote, ui) })}`}
+        </h2>
         <p class="big soft">
           <b class="big-number num">{i18n.number(turnout?.voted ?? room.connected)}</b>{' '}
           {turnout && t(turnout.here ? 'of_here' : 'of_voters', { n: turnout.of })}
@@ -38,14 +41,14 @@ export function Turnout({ vote }) {
           <Note
             class="small"
             data-part="channels"
-            text={channelWords(i18n, turnout.channels, vote.rounds?.[viewedRound(vote, ui) - 1])}
+            text={channelWords(i18n, turnout.channels, vote.rounds?.[turnoutRound(vote, ui) - 1])}
           />
         )}
         {turnout && vote.status === 'open' && !turnout.too_late && (
           <p class="soft small">{missingWords(i18n, vote, turnout)}</p>
         )}
         {vote && turnout?.too_late && <BlockedCards vote={vote} text={missingWords(i18n, vote, turnout)} />}
-        {turnout && viewedRound(vote, ui) === vote.round && <QuorumStatus vote={vote} voted={turnout.voted} />}
+        {turnout && turnoutRound(vote, ui) === vote.round && <QuorumStatus vote={vote} voted={turnout.voted} />}
         {is_frozen && (
           <p class="small late" data-since={since}>
             {t('frozen_now')} · {since > 0 ? t('since', { n: since }) : t('since_none')}
@@ -121,7 +124,7 @@ function groupsOf({ i18n, state, ui }, vote) {
       voted,
       of: Math.max(voted, presentInGroup(state, vote, { voters, here })),
     }));
-  const parts = tallyOf(state, vote.id, viewedRound(vote, ui))?.groups ?? [],
+  const parts = tallyOf(state, vote.id, turnoutRound(vote, ui))?.groups ?? [],
     counted = new Set(parts.flatMap(({ id, merged = [] }) => [id, ...merged]));
   if (parts.length === 0) return [];
   return [

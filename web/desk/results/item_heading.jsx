@@ -12,6 +12,7 @@ import { Chip, Note, UserText } from '../components/text.jsx';
 import { displayOf } from '../editor/result_display.js';
 import { waitsWords } from '../ideas/carry.js';
 import { rareWeights } from '../state/rare_weights.js';
+import { roundStatus } from '../state/ui.js';
 import { verbOf } from '../state/verbs.js';
 import { warningFor } from '../state/warnings.js';
 import { isSurvey } from '../survey/survey.js';
@@ -21,8 +22,9 @@ export function ItemHeading({ item, round }) {
   const { t, i18n, state, clock } = useDesk();
   const title = <UserText as="h2" class="question" text={item.title} />;
   if (item.kind !== 'vote') return <div class="now-head stack gap-1">{title}</div>;
-  const left = item.status === 'open' && item.ends !== undefined && !isSurvey(state) ? item.ends - clock() : null,
-    display = item.status === 'open' && item.revealed && displayOf({ ...item, results: 'live' }, state.workshop),
+  const status = roundStatus(item, round),
+    left = status === 'open' && item.ends !== undefined && !isSurvey(state) ? item.ends - clock() : null,
+    display = status === 'open' && item.revealed && displayOf({ ...item, results: 'live' }, state.workshop),
     seen =
       display === 'batches'
         ? 'results_in_batches'
@@ -32,12 +34,12 @@ export function ItemHeading({ item, round }) {
   const is_public = item.secrecy === 'named' || isByTables(item) || (item.status === 'closed' && item.revealed),
     rare = is_public || warningFor(state, item, false)?.kind === 'live_weight' ? [] : rareWeights(state, item),
     groups = joinFacts(...rare.map(({ name }) => i18n.pick(name).text));
-  const too_few = item.status !== 'waiting' && tooFewAnswersText(i18n, state, item, tallyOf(state, item.id, round));
+  const too_few = status !== 'waiting' && tooFewAnswersText(i18n, state, item, tallyOf(state, item.id, round));
   return (
     <div class="now-head stack gap-1">
       {title}
       <p class="chips row">
-        <Chip class="chip-status" data-status={item.status} text={t(`status_${item.status}`)} />
+        <Chip class="chip-status" data-status={status} text={t(`status_${status}`)} />
         <Chip class="chip-secrecy" data-secrecy={secrecyOf(item)} text={badgeText(i18n, item)} />
         {left !== null && (
           <Chip
@@ -47,7 +49,7 @@ export function ItemHeading({ item, round }) {
           />
         )}
         {(item.round > 1 || round > 1) && <Chip text={t('round', { n: round })} />}
-        {item.status !== 'waiting' && (round === item.round || too_few) && (
+        {status !== 'waiting' && (round === item.round || too_few) && (
           <Chip
             data-seen={item.revealed || undefined}
             text={too_few || t(seen, { first: 2 * batchSizeOf(state.workshop, item) })}

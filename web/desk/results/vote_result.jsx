@@ -25,7 +25,7 @@ import { CategoryBoard } from '../ideas/category_board.jsx';
 import { HiddenTexts } from '../ideas/hidden_texts.jsx';
 import { Ideas } from '../ideas/ideas.jsx';
 import { ProjectGrid } from '../projects/grid.jsx';
-import { roundOf, viewedRound } from '../state/ui.js';
+import { roundOf, roundStatus, viewedRound } from '../state/ui.js';
 import { Bars, GroupTable, ResultTables } from './tables.jsx';
 
 const EXPLAINED = /** @type {const} */ (['decided', 'margin', 'tie', 'robust', 'equal', 'how']);
@@ -38,7 +38,7 @@ export function VoteResult({ item: planned, tools = [] }) {
     tally = tallyOf(state, item.id, round),
     result = tally?.result,
     record = roundOf(item, round);
-  const status = record?.status ?? (round === item.round ? item.status : 'closed'),
+  const status = record?.status ?? roundStatus(item, round),
     final = status === 'closed',
     check = record?.check ?? (round === item.round ? item.check : undefined);
   const is_counted = (result?.turnout.ballots ?? 0) > 0 && !isWithheld(tally),

@@ -93,6 +93,12 @@ export function viewedRound(item, ui) {
     : standingRound(item);
 }
 
+/** The turnout stays live while the facilitator looks at an earlier result. @param {Item} item @param {Ui} ui */
+export const turnoutRound = (item, ui) => (item.status === 'closed' ? viewedRound(item, ui) : item.round);
+
+/** Only an item's latest round can be waiting or open. @param {Item} item @param {number} round */
+export const roundStatus = (item, round) => (round === item.round ? item.status : 'closed');
+
 /** People write in it, ideas or projects, and nobody votes. @param {Item} item */
 export const isWritten = (item) => item.form?.ballot === 'texts' || isByTables(item);
 
