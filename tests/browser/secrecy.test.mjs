@@ -325,6 +325,16 @@ inEachEngine(
       const report = await running.get(`/api/workshops/${running.code}/report.html?lang=en`, running.keys.organiser);
       assert.match(report.replace(/<[^>]*>|[\u2066-\u2069]/g, ''), why);
       assert.ok(!(await running.log('jsonl')).includes('"type":"opened"'));
+
+      await byWire.act('void', { item: 'kept', text: 'Sample reason' });
+      const shown = await desk.sees('the console still says why', () => {
+        const reason = document.querySelector('[data-part="withheld"]')?.textContent;
+        return (
+          reason && { reason, numbers: [...document.querySelectorAll('.bar-number')].map((one) => one.textContent) }
+        );
+      });
+      assert.match(shown.reason.replace(/[\u2066-\u2069]/g, ''), why);
+      assert.deepEqual(new Set(shown.numbers), new Set(['']), 'option numbers would read as counts');
     });
 
     test('desk, stage and records say what kind of vote it is, and the desk shows no result of a secret one that is open', async (t) => {

@@ -13,7 +13,7 @@ import { isByTables } from '../../shared/projects.js';
 import { showsCheckCode } from '../../shared/purpose.js';
 import { asksForReasons } from '../../shared/reasons.js';
 import { remarksOf } from '../../shared/remarks.js';
-import { isWithheld } from '../../shared/result_status.js';
+import { isWithheld, staysHidden } from '../../shared/result_status.js';
 import { isSealed } from '../../shared/secrecy.js';
 import { toneOf, verdictText } from '../../shared/sheet.js';
 import { tallyOf } from '../../shared/store.js';
@@ -93,6 +93,13 @@ export function VoteResult({ item: planned, tools = [] }) {
           text={verdict}
         />
       )}
+      {record?.void && !is_counted && staysHidden(state, item, tally) && (
+        <Note
+          class="sealed"
+          data-part="withheld"
+          text={t('withheld', { best: tally?.ballots ?? 0, needed: state.workshop?.group_limit ?? 1 })}
+        />
+      )}
       {findings.length > 0 && (
         <div class="sealed common-ground" data-part="common-ground">
           {findings.map((text, at) => (
@@ -106,7 +113,7 @@ export function VoteResult({ item: planned, tools = [] }) {
       )}
       {is_number && shown && tally && !by_group && <Histogram item={item} tally={tally} final={final} />}
       {has_options && !is_number && !has_grid && !by_group && (
-        <Bars {...barsOf(i18n, item, tally, { final, ranked, shown, numbered: !shown })} />
+        <Bars {...barsOf(i18n, item, tally, { final, ranked, shown, numbered: !shown && !final })} />
       )}
       {has_grid && !ui.hidden && <ProjectGrid item={item} round={round} />}
       {!ui.hidden &&
