@@ -306,8 +306,20 @@ inEachEngine(
       await seesElement(desk, '.chip-status[data-status="closed"]');
       assert.doesNotMatch(await seesElement(desk, '.now-head .chips'), /Results (visible|hidden|appear)/);
       assert.match(await seesElement(desk, '[data-part="turnout"]'), /Round \D?2/);
+      assert.match(await seesElement(desk, '.controls [data-act="close"]'), /Round \D?2/);
       await desk.presses('close');
       await seesElement(desk, '.chip-status[data-status="open"]');
+
+      await chair.act('close', { item: 'v' });
+      await desk.seesStatus('closed');
+      await desk.click('[data-act="round-1"]');
+      await desk.sees('Reveal names its round', () =>
+        /Round \D?2/.test(document.querySelector('.controls [data-act="reveal"]')?.textContent),
+      );
+      await desk.presses('reveal');
+      await desk.sees('the console shows the revealed round', () =>
+        /Round \D?2/.test(document.querySelector('.now-head .chips').textContent),
+      );
     });
   },
   ['chromium'],

@@ -1,5 +1,6 @@
 // The next step in one large button that never moves, and the other steps beside it.
 
+import { standingRound } from '../../shared/result.js';
 import { Button, Buttons, IconButton } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { Menu } from '../components/menu.jsx';
@@ -13,13 +14,20 @@ import { pageButtons } from './projector_buttons.js';
 /** The rest go into the menu. */
 const BESIDE_MAX = 2;
 const ALWAYS_IN_MENU = ['countdown', 'hands', 'round'];
+/** These act on the current or official round, even while the facilitator looks at another. */
+const IGNORE_VIEWED_ROUND = ['close', 'reveal', 'hide'];
 
 /** @param {{item: Item, offers_details: boolean}} props */
 export function Controls({ item, offers_details }) {
   const desk = useDesk(),
     { t, i18n, state, ui } = desk,
     round = viewedRound(item, ui);
-  const steps = others(desk, item),
+  /** @param {ButtonProps} button */
+  const withRound = (button) =>
+    IGNORE_VIEWED_ROUND.includes(button.act) && round !== standingRound(item)
+      ? { ...button, label: `${button.label} · ${t('round', { n: standingRound(item) })}` }
+      : button;
+  const steps = others(desk, item).map(withRound),
     beside = steps.filter(({ act }) => !ALWAYS_IN_MENU.includes(act)).slice(0, BESIDE_MAX),
     [back, forward] = pageButtons(desk),
     has_begun = item.kind === 'vote' && item.status !== 'waiting';
@@ -47,7 +55,7 @@ export function Controls({ item, offers_details }) {
       </p>
       <div class="acts-main" onClickCapture={ignoreDoubleClick}>
         {back && <IconButton {...back} icon="back" />}
-        <Button {...(primary(desk, item) ?? toRecords(desk))} />
+        <Button {...withRound(primary(desk, item) ?? toRecords(desk))} />
         {forward && <IconButton {...forward} icon="next" />}
       </div>
       <div class="acts-more">
