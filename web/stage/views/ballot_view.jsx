@@ -2,6 +2,7 @@
 
 import { useState } from 'preact/hooks';
 
+import { isVoid } from '../../shared/annulled.js';
 import { isNumberQuestion } from '../../shared/histogram.js';
 import { imageUrl } from '../../shared/images.js';
 import { isPaperOnly } from '../../shared/paper.js';
@@ -86,6 +87,12 @@ function Options({ options, numbered }) {
   );
 }
 
+/** Only a round that is about to be revealed promises results. @param {import('../../shared/i18n.js').I18n} i18n @param {ViewProps} props @param {import('../../shared/wire.js').Item} item */
+function closedText(i18n, { state, scene }, item) {
+  if (staysHidden(state, item, scene.tally)) return i18n.t('stays_hidden');
+  return scene.earlier || isVoid(item, item.round) ? '' : i18n.t('closed_hidden');
+}
+
 /** @param {ViewProps} props */
 export function BallotView(props) {
   const { i18n } = useProjector();
@@ -93,7 +100,7 @@ export function BallotView(props) {
   if (!item) return null;
   const standing =
     status === 'closed'
-      ? i18n.t(staysHidden(props.state, item, tally) ? 'stays_hidden' : 'closed_hidden')
+      ? closedText(i18n, props, item)
       : (!item.rounds?.[item.round - 1]?.paper && pendingText(i18n, props.state, item, tally)) ||
         ruleParts(i18n, item).join(' · ');
   return (
