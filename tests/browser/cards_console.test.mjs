@@ -12,7 +12,7 @@ import { admin } from '../support/http.mjs';
 import { cardCodes, seesElement } from './room/audience.mjs';
 import { settle, violations } from './room/axe.mjs';
 import { entersMode } from './room/editor.mjs';
-import { Desk, Phone } from './room/people.mjs';
+import { Desk, Phone, Stage } from './room/people.mjs';
 import { facilitator, inEachEngine, server } from './room/suite.mjs';
 
 const meeting = (settings = { admission: 'cards' }) => ({
@@ -316,7 +316,18 @@ inEachEngine(
       await desk.sees('Reveal names its round', () =>
         /Round \D?2/.test(document.querySelector('.controls [data-act="reveal"]')?.textContent),
       );
+      const stage = await Stage.open(await place.context(t), running, { lang: 'en' }),
+        promise = /shortly|soon|بعد قليل/;
+      await stage.shows({ status: 'closed' });
+      assert.match(await seesElement(stage, '#wall'), promise);
+      await desk.presses('show-round');
+      await seesElement(stage, '[data-notice="annulled-round"]');
+      assert.doesNotMatch(await seesElement(stage, '#wall'), promise);
       await desk.presses('reveal');
+      await stage.sees(
+        'the projector leaves the annulled round',
+        () => !document.querySelector('[data-notice="annulled-round"]'),
+      );
       await desk.sees('the console shows the revealed round', () =>
         /Round \D?2/.test(document.querySelector('.now-head .chips').textContent),
       );

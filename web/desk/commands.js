@@ -27,6 +27,7 @@ import {
   isArmed,
   isCarrying,
   outcomeKey,
+  projectsOldRound,
   viewedRound,
 } from './state/ui.js';
 import { isSurvey } from './survey/survey.js';
@@ -158,7 +159,8 @@ export function createCommands(desk, dialogs) {
   /** Of a secret vote there is nothing to show before it is closed; a key that was pressed gets the reason. @param {Item} item */
   function reveal(item) {
     if (!item.revealed && isSealed(item)) return void desk.notices.refuse(desk.i18n.t('secret_reveal'));
-    if (desk.ui.round !== desk.state.stage.round) desk.change({ round: null });
+    desk.change({ round: null });
+    if (!item.revealed && projectsOldRound(desk.state, item)) void showLeavingOpen(item);
     return desk.perform({ do: item.revealed ? 'hide' : 'reveal', item: item.id });
   }
 

@@ -27,7 +27,16 @@ import { isCollecting } from '../state/collecting.js';
 import { missingWords, turnoutOf } from '../state/turnout.js';
 import { collectsIdeas, hasBoard } from '../board/rules.js';
 import { closingWarning } from '../state/closing.js';
-import { canReopen, hasBallots, isArmed, isCarrying, isWritten, roundOf, takesHands } from '../state/ui.js';
+import {
+  canReopen,
+  hasBallots,
+  isArmed,
+  isCarrying,
+  isWritten,
+  projectsOldRound,
+  roundOf,
+  takesHands,
+} from '../state/ui.js';
 import { verbOf } from '../state/verbs.js';
 import { hasTooFewToClose, hasTooFewToOpen } from '../state/warnings.js';
 import { stepPastPoll, upcomingStep } from './next_step.js';
@@ -296,7 +305,7 @@ export function roundActs(desk, item, round) {
         { stage, items } = desk.state;
       if (done && stage.item === item.id && items[item.id]?.status !== 'open') await show();
     };
-  if (round !== standingRound(item))
+  if (round !== standingRound(item) || projectsOldRound(desk.state, item))
     acts.push({ act: 'show-round', label: i18n.t('show_round'), icon: 'wall', run: show });
   if (record.status === 'closed' && record.ballots > 0 && !isVoid(item, round) && item.stands !== round)
     acts.push({ ...explained('stands', 'check', choose), busy: desk.pending('stands', item.id) });

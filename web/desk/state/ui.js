@@ -96,6 +96,10 @@ export function viewedRound(item, ui) {
 /** The turnout stays live while the facilitator looks at an earlier result. @param {Item} item @param {Ui} ui */
 export const turnoutRound = (item, ui) => (item.status === 'closed' ? viewedRound(item, ui) : item.round);
 
+/** Whether the projector is on a round of this item that is neither the latest nor the official one. @param {State} state @param {Item} item */
+export const projectsOldRound = ({ stage }, item) =>
+  stage.item === item.id && ![item.round, standingRound(item)].includes(stage.round ?? item.round);
+
 /** Only an item's latest round can be waiting or open. @param {Item} item @param {number} round */
 export const roundStatus = (item, round) => (round === item.round ? item.status : 'closed');
 
