@@ -12,6 +12,7 @@ import { StrategyDay } from './strategy_day.mjs';
 
 const { default: readSheets } = need('read-excel-file/node');
 
+const CHECK_CODES = /[\dA-Z]{4}-[\dA-Z]{4}/gu;
 const RUNOFF = /chosen by participants in a runoff, by 19 votes to 11/u;
 const entriesOf = async (day) =>
   String(await day.file('log.jsonl'))
@@ -57,7 +58,8 @@ test('the strategy of an eventful day', async (t) => {
       assert.match(text, /50,000 to 250,000 EUR/u, name);
       assert.match(text, /(?<!to )35,000 EUR/u, name);
       assert.match(text, /95,000 to 345,000 EUR/u, name);
-      assert.doesNotMatch(text, /lunch|tie-break|better than others|4-1/u, name);
+      // A random check code such as CBG4-1XY8 can contain the internal project id 4-1.
+      assert.doesNotMatch(text.replace(CHECK_CODES, ' '), /lunch|tie-break|better than others|4-1/u, name);
     }
     assert.match(JSON.stringify(await readSheets(await day.file('log.xlsx?lang=en'))), RUNOFF);
     assert.ok((await wordOf(day, 'ar')).some(({ text }) => text.includes('في جولة حاسمة بـ19 صوتًا مقابل 11')));

@@ -105,7 +105,7 @@ test('only the organisers get a sensitive total, also as a baseline', async (t) 
   const { server, desk, voters, publicRound } = await asked(t, [...SMALL, 487_000]),
     projector = await Facilitator.open(server, 'stage'),
     row = 'strategy:indicator/a',
-    sums = /487,?063|40,?588/;
+    sums = /\b(?:487,?063|40,?588)\b/;
   const set = { 'strategy:published': 'on', [`${row}/name`]: 'Jobs', [`${row}/baseline`]: '487063' };
   let { entry: base } = await desk.act('plan', { base: 0, set });
   await desk.act('show', { view: 'plan' });

@@ -53,7 +53,7 @@ test('the projects list has what each link may see, also after a restart, and ta
     assert.deepEqual(await summary(at, director), [ours], 'the other projects were not revealed');
   }
   await assertLists(ready);
-  assert.doesNotMatch(await (await request(ready, `/plan/${workshop.code}`)).text(), /12,?000/);
+  assert.doesNotMatch(await (await request(ready, `/plan/${workshop.code}`)).text(), /\b12,?000\b/);
   assert.equal((await verified(workshop, '--key', (await readJson(workshop, 'proof?entry=1')).key)).verdict, 'sound');
   await server.end();
   await assertLists((await emptyServer(t, data)).ready);
