@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 
 import { READY_MADE, readyMadeItems } from '../../web/desk/prepare/ready_made.js';
 import { slidesText, wordText } from '../documents/office_text.mjs';
+import { Calendar } from '../support/calendar.mjs';
 import { test } from '../support/long_cases.mjs';
 import { wordOf } from './documents.mjs';
 import { fillPlan, sizedDay } from './sized_day.mjs';
@@ -65,7 +66,8 @@ for (const group_count of [5, 7, 12])
   });
 
 test('a request names its projects, a percentage has its sign, and the slides have the plan before the votes', async (t) => {
-  const day = await sizedDay(t, 2);
+  // The funding must be recorded before the date of the progress report.
+  const day = await new Calendar(t, '2027-01-02').applyTo(() => sizedDay(t, 2));
   await fillPlan(day, ([key]) => !key.endsWith('/unit'));
   const [{ target }] = JSON.parse(await day.running.read('strategy')).objectives;
   await day.desk.act('plan', {
