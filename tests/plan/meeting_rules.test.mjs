@@ -191,6 +191,22 @@ for (const [name, annulled, official, differs] of [
     assert.match(await minutesOf(day), differs ? /had a different outcome/ : /was held more than once/);
   });
 
+test('closing moves the projector off an earlier round, but keeps another item or a black screen', async (t) => {
+  const day = await open(t, { items: [motion('m'), motion('other')] });
+  await day.holds('m', ballots('aaaaabbb'));
+  for (const [shown, expected] of [
+    [{ item: 'm', round: 1 }, ['item', 'm', 2]],
+    [{ item: 'm', round: 1, view: 'black' }, ['black', 'm', 3]],
+    [{ item: 'other' }, ['item', 'other', 1]],
+  ]) {
+    for (const command of ['round', 'open']) await day.desk.act(command, { item: 'm' });
+    await day.desk.act('show', shown);
+    await day.desk.act('close', { item: 'm' });
+    const { view, item, round } = (await welcomeOf(day)).workshop.stage;
+    assert.deepEqual([view, item, round], expected);
+  }
+});
+
 test('spare cards are neither members nor present', async (t) => {
   const day = await open(t, { settings: { admission: 'cards' }, items: [twoThirdsOf('present')] }, 0);
   await day.desk.act('cards', { count: 20 });

@@ -119,6 +119,8 @@ void workshop::take_open(item_state& it, const act& done, const moment& at) {
 void workshop::take_close(item_state& it, const act& done, utc_seconds at) {
     vote_round& round = it.now();
     if (round.status == item_status::closed) return;
+    // Phones follow the projector once voting is closed, and must show the round that they just voted in.
+    if (stage_.item == it.plan.id && stage_.round != round.number) put_on_stage(stage_.view, it, round.number);
     for (paper_pile& pile : round.piles)
         if (pile.is_unfinished()) pile = {pile.id, pile_state::withdrawn, pile.count};
     // People who vote on paper have not joined, so their ballots give the sizes of the groups.
