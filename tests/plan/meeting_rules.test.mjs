@@ -188,7 +188,14 @@ for (const [name, annulled, official, differs] of [
     await day.desk.act('void', { item: 'm', text: 'Sample reason' });
     await day.desk.act('round', { item: 'm' });
     await day.holds('m', ballots(official), 2);
-    assert.match(await minutesOf(day), differs ? /had a different outcome/ : /was held more than once/);
+    const minutes = await minutesOf(day);
+    assert.match(
+      minutes,
+      differs
+        ? /Round 1 was annulled \(reason: Sample reason\)\. .*different outcome\. Round 2 is/
+        : /was held more than once/,
+    );
+    assert.doesNotMatch(minutes, /Another round had/);
   });
 
 test('closing moves the projector off an earlier round, but keeps another item or a black screen', async (t) => {

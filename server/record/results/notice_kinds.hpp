@@ -43,6 +43,7 @@ inline constexpr kind
     motion_people       {"motion-people",       "notice_motion_people",       documents, beside},
     candidate_people    {"candidate-people",    "notice_option_people",       documents, beside},
     other_result        {"other-result",        "notice_other_result",        documents, beside},
+    annulled_result     {"other-result",        "notice_annulled_result",     documents, beside},
     tie_by_order        {"tie-by-order",        "notice_tie_by_order",        documents, beside},
     budget_decides      {"budget-decides",      "notice_budget_decides",      documents, beside},
     option_people       {"option-people",       "notice_option_people",       documents, details},

@@ -213,7 +213,8 @@ private:
     }
 
     void add_other_rounds(const verdict& decided) {
-        bool is_repeated = false, differs = false;
+        const std::uint64_t official = round_.number;
+        bool is_repeated = false, differs = false, annulled_differs = false;
         for (const vote_round& other : it_.rounds) {
             if (&other == &round_ || !other.has_ballots() || other.status != item_status::closed) continue;
             is_repeated = true;
@@ -222,10 +223,20 @@ private:
                 outcome.is == verdict::kind::withheld;
             if (!other.annulled.empty() && is_incomplete) continue;
             const auto& adopted = outcome.options;
-            differs = differs ||
-                !std::is_permutation(adopted.begin(), adopted.end(), decided.options.begin(), decided.options.end());
+            if (std::is_permutation(adopted.begin(), adopted.end(), decided.options.begin(), decided.options.end()))
+                continue;
+            if (other.annulled.empty()) {
+                differs = true;
+            } else {
+                annulled_differs = true;
+                add(kinds::annulled_result,
+                    {{"a", std::uint64_t{other.number}}, {"why", other.annulled}, {"n", official}});
+            }
         }
-        if (is_repeated) add(differs ? kinds::other_result : kinds::repeated, {{"n", std::uint64_t{round_.number}}});
+        if (differs)
+            add(kinds::other_result, {{"n", official}});
+        else if (is_repeated && !annulled_differs)
+            add(kinds::repeated, {{"n", official}});
     }
 
     // Whether a project that it selected was on the ballot of a budget too.
