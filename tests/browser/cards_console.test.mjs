@@ -307,6 +307,18 @@ inEachEngine(
       assert.doesNotMatch(await seesElement(desk, '.now-head .chips'), /Results (visible|hidden|appear)/);
       assert.match(await seesElement(desk, '[data-part="turnout"]'), /Round \D?2/);
       assert.match(await seesElement(desk, '.controls [data-act="close"]'), /Round \D?2/);
+
+      const stage = await Stage.open(await place.context(t), running, { lang: 'en' });
+      assert.match(await seesElement(stage, '[data-part="open-round"]'), /Round \D?2\D? is open/);
+      await desk.presses('show-round');
+      await seesElement(stage, '[data-notice="annulled-round"]');
+      assert.match(await seesElement(stage, '[data-part="open-round"]'), /Round \D?2\D? is open/);
+      assert.doesNotMatch(await seesElement(stage, '#wall'), /Voting is closed/);
+      await desk.click('.acts-more > [data-act="show-current-round"]');
+      await stage.shows({ status: 'open' });
+
+      await desk.click('[data-act="round-1"]');
+      await seesElement(desk, '.chip-status[data-status="closed"]');
       await desk.presses('close');
       await seesElement(desk, '.chip-status[data-status="open"]');
 
@@ -316,8 +328,7 @@ inEachEngine(
       await desk.sees('Reveal names its round', () =>
         /Round \D?2/.test(document.querySelector('.controls [data-act="reveal"]')?.textContent),
       );
-      const stage = await Stage.open(await place.context(t), running, { lang: 'en' }),
-        promise = /shortly|soon|بعد قليل/;
+      const promise = /shortly|soon|بعد قليل/;
       await stage.shows({ status: 'closed' });
       assert.match(await seesElement(stage, '#wall'), promise);
       await desk.presses('show-round');

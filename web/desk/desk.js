@@ -17,7 +17,7 @@
 //                 setting-NAME, results-NAME, option-details, toggle-shuffle, toggle-plain, toggle-weights, discard, preview-projector, preview-result, preview-phone,
 //                 edit-in-LANG, translations, confirm-translation, same-meaning, make-original, save-translations, open-translations,
 //                 open-agenda-file, pasted-kind, split-pasted, join-pasted, reverse-scale, checklist, clean-start;
-//                 Results: download-FORMAT, chart-png, chart-svg, chart-copy, save-head-count; cut-all, cut-groups, round-NUMBER, show-round, sort, privacy;
+//                 Results: download-FORMAT, chart-png, chart-svg, chart-copy, save-head-count; cut-all, cut-groups, round-NUMBER, show-round, show-current-round, sort, privacy;
 //                 addresses, copy-PAGE, visit-PAGE, open-stage, open-wall, open-records, language, theme, full, keys, toggle-singles, dismiss, pane-NAME;
 //                 door-lock, door-unlock, late, late-sure, late-back, cover (with data-word), uncover, undo-cover;
 //                 sort-ideas, sort-join, sort-new, sort-next, sort-cover, sort-undo, sort-finish, open-topic, save-topic, sort-part-text, flip-chart, carry-topics;

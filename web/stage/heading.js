@@ -1,5 +1,6 @@
 // A vote's status and verdict in words. Pure.
 
+import { isVoid } from '../shared/annulled.js';
 import { hasVerdict } from '../shared/decision.js';
 import { isByTables } from '../shared/projects.js';
 import { lags } from '../shared/result.js';
@@ -17,9 +18,19 @@ export function statusOf(i18n, { item, status, view, stands, earlier, round, tal
   if (isCards(item) && !earlier) return { text: i18n.t(`status_${status}`), is: status };
   if (status === 'open') return { text: i18n.t('open'), is: 'open' };
   if (status === 'waiting') return { text: i18n.t('not_open'), is: 'waiting' };
+  if (earlier && item?.status === 'open') return { text: i18n.t('earlier_round', { n: round ?? 0 }), is: 'closed' };
   if (view === 'hidden') return { text: i18n.t('closed'), is: 'closed' };
   if (stands && !(tally && lags(tally))) return { text: i18n.t('final'), is: 'final' };
   return { text: earlier ? i18n.t('earlier_round', { n: round ?? 0 }) : i18n.t('closed'), is: 'closed' };
+}
+
+/**
+ * Names the open round where people could think that they need not vote: beside an earlier round, or after an annulment.
+ * @param {I18n} i18n @param {Scene} scene
+ */
+export function openRoundText(i18n, { item, earlier }) {
+  if (item?.status !== 'open' || isByTables(item) || isCards(item)) return '';
+  return earlier || isVoid(item, item.round - 1) ? i18n.t('round_open', { n: item.round }) : '';
 }
 
 /** What a closed round decided. @param {I18n} i18n @param {Scene} scene @returns {{text: string, tone: string} | null} */

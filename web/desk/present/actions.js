@@ -27,16 +27,7 @@ import { isCollecting } from '../state/collecting.js';
 import { missingWords, turnoutOf } from '../state/turnout.js';
 import { collectsIdeas, hasBoard } from '../board/rules.js';
 import { closingWarning } from '../state/closing.js';
-import {
-  canReopen,
-  hasBallots,
-  isArmed,
-  isCarrying,
-  isWritten,
-  projectsOldRound,
-  roundOf,
-  takesHands,
-} from '../state/ui.js';
+import { canReopen, hasBallots, isArmed, isCarrying, isWritten, roundOf, takesHands } from '../state/ui.js';
 import { verbOf } from '../state/verbs.js';
 import { hasTooFewToClose, hasTooFewToOpen } from '../state/warnings.js';
 import { stepPastPoll, upcomingStep } from './next_step.js';
@@ -130,7 +121,7 @@ export const toRecords = ({ i18n, change }) => ({
   tone: 'act',
   label: i18n.t('to_records'),
   detail: i18n.t('agenda_done'),
-  run: () => change({ mode: 'results', selected: null }),
+  run: () => change({ mode: 'results', selected: null, round: null }),
 });
 
 /** @param {Desk} desk @param {Item} item @returns {Pick<ButtonProps, 'label' | 'detail' | 'tone' | 'busy'>} */
@@ -305,8 +296,8 @@ export function roundActs(desk, item, round) {
         { stage, items } = desk.state;
       if (done && stage.item === item.id && items[item.id]?.status !== 'open') await show();
     };
-  if (round !== standingRound(item) || projectsOldRound(desk.state, item))
-    acts.push({ act: 'show-round', label: i18n.t('show_round'), icon: 'wall', run: show });
+  if (round !== standingRound(item))
+    acts.push({ act: 'show-round', label: i18n.t('show_round', { n: round }), icon: 'wall', run: show });
   if (record.status === 'closed' && record.ballots > 0 && !isVoid(item, round) && item.stands !== round)
     acts.push({ ...explained('stands', 'check', choose), busy: desk.pending('stands', item.id) });
   acts.push(change);

@@ -6,7 +6,7 @@ import { useDesk } from '../components/context.js';
 import { Menu } from '../components/menu.jsx';
 import { paperActs } from '../paper/steps.js';
 import { turnoutOf, turnoutWords } from '../state/turnout.js';
-import { isArmed, turnoutRound, viewedRound } from '../state/ui.js';
+import { isArmed, projectsOldRound, turnoutRound, viewedRound } from '../state/ui.js';
 import { others, primary, reasonsActs, roundActs, toRecords } from './actions.js';
 import { Countdown } from './countdown.jsx';
 import { pageButtons } from './projector_buttons.js';
@@ -27,7 +27,14 @@ export function Controls({ item, offers_details }) {
     IGNORE_VIEWED_ROUND.includes(button.act) && round !== standingRound(item)
       ? { ...button, label: `${button.label} · ${t('round', { n: standingRound(item) })}` }
       : button;
-  const steps = others(desk, item).map(withRound),
+  /** @type {ButtonProps} */
+  const show_current = {
+    act: 'show-current-round',
+    label: t('show_round', { n: standingRound(item) }),
+    icon: 'wall',
+    run: () => desk.commands.show(item),
+  };
+  const steps = [...(projectsOldRound(state, item) ? [show_current] : []), ...others(desk, item).map(withRound)],
     beside = steps.filter(({ act }) => !ALWAYS_IN_MENU.includes(act)).slice(0, BESIDE_MAX),
     [back, forward] = pageButtons(desk),
     has_begun = item.kind === 'vote' && item.status !== 'waiting';

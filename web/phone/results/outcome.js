@@ -1,7 +1,7 @@
 // Results on the phone: what was decided, the picture of the wall made small with my own choice marked, how many took part, and the
 // codes by which the round and my ballot can be found in the log.
 
-import { asItStands } from '../../shared/annulled.js';
+import { asItStands, isVoid } from '../../shared/annulled.js';
 import { isBatched } from '../../shared/batches.js';
 import { chartOf, isRanked } from '../../shared/chart_model.js';
 import { createDecision, hasVerdict } from '../../shared/decision.js';
@@ -109,7 +109,7 @@ export function createResults(context) {
       setText(coverage, result && tally ? coverageText(i18n, state, item, tally, ballotsCast(state, item, tally)) : '');
       setShown(coverage, coverage.textContent !== '');
       setShown(none, !result);
-      setText(none, pending || i18n.t('no_result'));
+      setText(none, pending || i18n.t(isVoid(item, round) ? 'history_hidden' : 'no_result'));
       setText(base, result && tally ? baseText(i18n, item, tally, final) : '');
       setShown(base, base.textContent !== '');
       if (result && tally) {

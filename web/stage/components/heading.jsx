@@ -1,6 +1,6 @@
 import { noticesOf } from '../../shared/notices.js';
 import { useProjector } from '../context.js';
-import { shortVerdictOf, standingOf } from '../heading.js';
+import { openRoundText, shortVerdictOf, standingOf } from '../heading.js';
 import { secondOf } from '../texts.js';
 import { UserText } from './user_text.jsx';
 
@@ -22,12 +22,14 @@ export function Heading({ scene, state, title = scene.item?.title, brief = false
     second = brief || verdict ? null : secondOf(title, words.lang, state.workshop?.languages ?? []),
     lacks_quorum = scene.item?.in_favour && scene.tally?.result?.decision?.is === 'no-quorum',
     official = standingOf(i18n, scene),
+    open_round = openRoundText(i18n, scene),
     notices = noticesOf(i18n, scene.item, scene.round);
   return (
     <header class="heading">
       <h1 class="question" data-length={LENGTHS.filter((length) => words.text.length > length).length}>
         <UserText words={words} />
       </h1>
+      {open_round && scene.earlier && <p class="pending">{i18n.t('earlier_round', { n: scene.round ?? 0 })}</p>}
       {verdict && (
         <p
           class="verdict"
@@ -53,6 +55,11 @@ export function Heading({ scene, state, title = scene.item?.title, brief = false
             </li>
           ))}
         </ul>
+      )}
+      {open_round && (
+        <p class="open-round" data-part="open-round">
+          {open_round}
+        </p>
       )}
     </header>
   );

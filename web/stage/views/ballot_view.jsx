@@ -90,7 +90,7 @@ function Options({ options, numbered }) {
 /** Only a round that is about to be revealed promises results. @param {import('../../shared/i18n.js').I18n} i18n @param {ViewProps} props @param {import('../../shared/wire.js').Item} item */
 function closedText(i18n, { state, scene }, item) {
   if (staysHidden(state, item, scene.tally)) return i18n.t('stays_hidden');
-  return scene.earlier || isVoid(item, item.round) ? '' : i18n.t('closed_hidden');
+  return i18n.t(scene.earlier || isVoid(item, item.round) ? 'history_hidden' : 'closed_hidden');
 }
 
 /** @param {ViewProps} props */
