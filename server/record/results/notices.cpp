@@ -229,8 +229,7 @@ private:
                 differs = true;
             } else {
                 annulled_differs = true;
-                add(kinds::annulled_result,
-                    {{"a", std::uint64_t{other.number}}, {"why", other.annulled}, {"n", official}});
+                add(kinds::annulled_result, {{"a", std::uint64_t{other.number}}, {"why", other.annulled}});
             }
         }
         if (differs)
