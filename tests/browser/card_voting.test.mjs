@@ -86,6 +86,35 @@ inEachEngine(
       assert.equal((await result('several')).ballots, 1);
     });
 
+    test('a second card on one phone hides the first card’s ballot until its holder continues', async (t) => {
+      const { running, desk, codes } = await workshop(t),
+        linkOf = (code) => `${running.address('phone', { lang: 'en' })}#card=${code}`,
+        phone = await visits(await place.context(t, { touch: true }), linkOf(codes[0]));
+      async function seesWarning() {
+        assert.match(await seesElement(phone, '[data-notice="card_other"]'), /card \D?1\D+2\D? was not used/);
+        assert.equal(await isShown(phone, '[data-view="vote"]'), false);
+      }
+      const scansOther = () => phone.page.eval((link) => location.assign(link), linkOf(codes[1]));
+      await phone.click('[data-action="claim"]');
+      await phone.seesView('waiting');
+      await desk.act('open', { item: 'one' });
+      await phone.votes({ choice: 'lab' });
+      await scansOther();
+      await seesWarning();
+      await phone.page.reload();
+      await seesWarning();
+      assert.deepEqual(await violations(phone.page), []);
+      await phone.click('[data-action="keep-card"]');
+      await phone.seesState('counted');
+
+      await scansOther();
+      await seesWarning();
+      await desk.act('revoke', { card: 1 });
+      await seesProblem(phone, 'card-revoked');
+      await enters(phone, codes[1]);
+      await phone.seesPaper();
+    });
+
     test('a phone that only watches is not told that it has joined', async (t) => {
       const running = await server(t, { ...agenda(), settings: { admission: 'cards' } }),
         phone = await visits(await place.context(t), running.address('phone', { lang: 'en' }));

@@ -7,6 +7,7 @@ import { usedCards } from '../tablet/used_cards.js';
 import { openVotes } from '../view.js';
 import { CARD_DIGITS, cardDigits, numberOf } from './card_code.js';
 import { createCardView } from './card_view.js';
+import { OTHER_CARD, createOtherCardView } from './other_card_view.js';
 
 export { words } from '#words/phone/card';
 
@@ -15,8 +16,6 @@ export { words } from '#words/phone/card';
 const WATCHING = 'watching'; // chose to go on without a card
 const ENTERED = 'card_entered'; // kept for correction until the card is accepted
 
-/** The number of a card that was scanned on a phone that already holds another. */
-let other_card = 0;
 let open_rounds = '';
 
 const fragment = () => new URLSearchParams(location.hash.slice(1));
@@ -36,6 +35,7 @@ function claim({ session: { storage }, again }, digits) {
   clearFragment();
   if (tablet) storage.clear(); // a card begins a turn
   storage.remove(WATCHING);
+  storage.remove(OTHER_CARD);
   storage.set(ENTERED, digits);
   storage.set('claim', digits);
   again();
@@ -52,9 +52,11 @@ function watch({ session, refresh }) {
 export function screenOf(context, { name }) {
   const { storage, state, heard, outbox } = context.session;
   if (state.you?.card) {
-    if (scanned() && numberOf(scanned()) !== state.you.card) other_card = numberOf(scanned());
+    if (scanned() && numberOf(scanned()) !== state.you.card) storage.set(OTHER_CARD, numberOf(scanned()));
     clearFragment();
     storage.remove(ENTERED);
+    // The empty `items` gives this screen another key than the card form, which follows it if the card is revoked.
+    if (storage.get(OTHER_CARD)) return { name: 'card', items: [], create: createOtherCardView };
   }
   const is_claiming = !heard && storage.get('claim') && storage.get(ENTERED);
   const is_due = tablet
@@ -83,8 +85,7 @@ function noticeFor({ session }, { name, item }) {
     return workshop?.self_paced ? 'card_too_late_survey' : 'card_too_late';
   const used =
     tablet && item && name === 'vote' && !mine[item.id] ? usedCards(session.code, keyOf(item, item.round)) : [];
-  if (you?.card && used.includes(you.card)) return 'card_voted';
-  return other_card && name !== 'vote' ? 'card_other' : '';
+  return you?.card && used.includes(you.card) ? 'card_voted' : '';
 }
 
 /** @type {import('../extras.js').Extra['decorate']} */
@@ -100,7 +101,7 @@ export function decorate(main, context, shown) {
   setAttr(main, 'data-fixed-group', you?.card_group);
   setShown(notice, key !== '');
   setAttr(notice, 'data-notice', key);
-  setText(text, key && i18n.t(key, { number: you?.card ?? 0, other: other_card }));
+  setText(text, key && i18n.t(key));
   setShown(enter, !!you?.needs_card);
   setText(enter, i18n.t('card_enter'));
   enter.onclick = () => {
@@ -108,7 +109,7 @@ export function decorate(main, context, shown) {
     context.refresh();
   };
   if (!notice.isConnected) main.prepend(notice);
-  setShown(held, !!you?.card && !tablet && shown.name !== 'vote');
+  setShown(held, !!you?.card && !tablet && !['vote', 'card'].includes(shown.name));
   setText(held, i18n.t('card_number', { number: you?.card ?? 0 }));
   if (!held.isConnected) main.append(held);
 }
