@@ -313,7 +313,10 @@ inEachEngine(
       await desk.presses('show-round');
       await seesElement(stage, '[data-notice="annulled-round"]');
       assert.match(await seesElement(stage, '[data-part="open-round"]'), /Round \D?2\D? is open/);
-      assert.doesNotMatch(await seesElement(stage, '#wall'), /Voting is closed/);
+      assert.doesNotMatch(await seesElement(stage, '#wall'), /Voting is closed|voted/);
+      await chair.act('countdown', { item: 'v', seconds: 600, then: 'close' });
+      assert.match(await seesElement(desk, '.chip-time'), /Round \D?2.*\d:\d\d/);
+      await stage.sees('the countdown', () => /\d:\d\d/.test(document.querySelector('.status-end').textContent));
       await desk.click('.acts-more > [data-act="show-current-round"]');
       await stage.shows({ status: 'open' });
 
@@ -322,8 +325,10 @@ inEachEngine(
       await desk.presses('close');
       await seesElement(desk, '.chip-status[data-status="open"]');
 
+      await desk.click('[data-act="round-1"]');
       await chair.act('close', { item: 'v' });
       await desk.seesStatus('closed');
+      assert.match(await seesElement(desk, '[data-part="turnout"]'), /Round \D?2/);
       await desk.click('[data-act="round-1"]');
       await desk.sees('Reveal names its round', () =>
         /Round \D?2/.test(document.querySelector('.controls [data-act="reveal"]')?.textContent),

@@ -18,7 +18,7 @@ export function statusOf(i18n, { item, status, view, stands, earlier, round, tal
   if (isCards(item) && !earlier) return { text: i18n.t(`status_${status}`), is: status };
   if (status === 'open') return { text: i18n.t('open'), is: 'open' };
   if (status === 'waiting') return { text: i18n.t('not_open'), is: 'waiting' };
-  if (earlier && item?.status === 'open') return { text: i18n.t('earlier_round', { n: round ?? 0 }), is: 'closed' };
+  if (isLookingBack({ item, earlier })) return { text: i18n.t('earlier_round', { n: round ?? 0 }), is: 'closed' };
   if (view === 'hidden') return { text: i18n.t('closed'), is: 'closed' };
   if (stands && !(tally && lags(tally))) return { text: i18n.t('final'), is: 'final' };
   return { text: earlier ? i18n.t('earlier_round', { n: round ?? 0 }) : i18n.t('closed'), is: 'closed' };
@@ -71,3 +71,6 @@ export function shortVerdictOf(i18n, scene) {
 /** Why an earlier round is on screen, if the last one had no votes. @param {I18n} i18n @param {Scene} scene */
 export const standingOf = (i18n, { idle, round }) =>
   idle ? i18n.t('round_idle', { idle: idle.round, n: round ?? 0 }) : '';
+
+/** Whether an earlier round is shown while the latest one is open. @param {Pick<Scene, 'item' | 'earlier'>} scene */
+export const isLookingBack = ({ item, earlier }) => earlier && item?.status === 'open';

@@ -117,7 +117,7 @@ function voteScene(state, item, round) {
     tally,
     uncut,
     check: status === 'closed' ? ((earlier ? record?.check : (item.check ?? record?.check)) ?? null) : null,
-    ends: !earlier && status === 'open' ? (item.ends ?? null) : null,
+    ends: item.status === 'open' ? (item.ends ?? null) : null,
   };
 }
 

@@ -3,7 +3,7 @@
 import { noticesOf } from '../shared/notices.js';
 import { isByTables } from '../shared/projects.js';
 import { isCards } from '../shared/stacks.js';
-import { standingOf, statusOf, verdictOf } from './heading.js';
+import { isLookingBack, openRoundText, standingOf, statusOf, verdictOf } from './heading.js';
 import { shownTurnout } from './turnout.js';
 
 /** @typedef {import('./scene.js').Scene} Scene */
@@ -22,6 +22,7 @@ export function sentenceOf(scene, state, i18n) {
   if (isByTables(item)) return `${title}. ${statusOf(i18n, scene).text}`;
   if (view === 'hidden' || !tally?.result) {
     if (status === 'waiting') return `${title}. ${statusOf(i18n, scene).text}`;
+    if (isLookingBack(scene)) return `${statusOf(i18n, scene).text}. ${openRoundText(i18n, scene)}`;
     const { voted, voters, key } = shownTurnout(scene, state);
     const turnout = `${i18n.number(voted)} ${i18n.t(key, { n: voted, voters })}`;
     if (isCards(item)) return `${title}. ${statusOf(i18n, scene).text}. ${turnout}`;

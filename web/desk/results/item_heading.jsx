@@ -23,7 +23,7 @@ export function ItemHeading({ item, round }) {
   const title = <UserText as="h2" class="question" text={item.title} />;
   if (item.kind !== 'vote') return <div class="now-head stack gap-1">{title}</div>;
   const status = roundStatus(item, round),
-    left = status === 'open' && item.ends !== undefined && !isSurvey(state) ? item.ends - clock() : null,
+    left = item.status === 'open' && item.ends !== undefined && !isSurvey(state) ? item.ends - clock() : null,
     display = status === 'open' && item.revealed && displayOf({ ...item, results: 'live' }, state.workshop),
     seen =
       display === 'batches'
@@ -45,7 +45,10 @@ export function ItemHeading({ item, round }) {
           <Chip
             class="chip-time num"
             data-near={left <= 10000 || undefined}
-            text={left > 0 ? i18n.clock(left) : t('time_over')}
+            text={joinFacts(
+              round === item.round ? '' : t('round', { n: item.round }),
+              left > 0 ? i18n.clock(left) : t('time_over'),
+            )}
           />
         )}
         {(item.round > 1 || round > 1) && <Chip text={t('round', { n: round })} />}

@@ -48,6 +48,7 @@ export function openConsole({ root, code, key, i18n, storage, theme }) {
   let delays = [];
   let ui = { ...firstUi(storage), mode: firstMode() },
     stage_item = /** @type {string | null} */ (null),
+    open_item = '',
     arrived = /** @type {(moments: import('../access/latecomers_dialog.jsx').Moment[]) => void} */ (() => {});
 
   const older_tallies = createOlderTallies(
@@ -158,6 +159,7 @@ export function openConsole({ root, code, key, i18n, storage, theme }) {
     desk.sorting.update();
     if (view === 'cockpit') {
       followProjector();
+      followClosing();
       for (const item of [...(isSurvey(state) ? surveyQuestions(state) : []), currentItem(state, ui)])
         older_tallies.load(state, item);
     }
@@ -170,6 +172,13 @@ export function openConsole({ root, code, key, i18n, storage, theme }) {
     );
     Object.assign(document.body.dataset, { view, mode: ui.mode, show: ui.pane, entry: state.entry });
     for (const listener of listeners) listener();
+  }
+
+  /** A vote that closes comes into view, even if a countdown or another console closed it. */
+  function followClosing() {
+    const item = currentItem(store.state, ui);
+    if (item?.id === open_item && item.status === 'closed') ui = { ...ui, round: null };
+    open_item = item?.status === 'open' ? item.id : '';
   }
 
   /** The current item follows the projector, whoever moved it. */

@@ -3,7 +3,7 @@ import { showsCheckCode } from '../../shared/purpose.js';
 import { coverageText } from '../../shared/result_status.js';
 import { useProjector } from '../context.js';
 import { factsOf, pendingQuorumText } from '../facts.js';
-import { statusOf } from '../heading.js';
+import { isLookingBack, statusOf } from '../heading.js';
 import { Countdown } from './countdown.jsx';
 import { Logos } from './logos.jsx';
 import { Turnout } from './turnout.jsx';
@@ -29,7 +29,9 @@ function VoteStatus({ scene, state, since }) {
       <p class="tag-status" data-status={is}>
         {text}
       </p>
-      {((item?.rounds?.length ?? 0) > 1 || (round ?? 1) > 1) && <p>{i18n.t('round', { n: round ?? 0 })}</p>}
+      {((item?.rounds?.length ?? 0) > 1 || (round ?? 1) > 1) && !isLookingBack(scene) && (
+        <p>{i18n.t('round', { n: round ?? 0 })}</p>
+      )}
       {secrecy && (
         <p class="tag-secrecy" data-secrecy={secrecyOf(item)}>
           {scene.uncut ? `${secrecy} · ${i18n.t('secret_no_groups')}` : secrecy}

@@ -13,6 +13,7 @@ import { Screen } from '../components/screen.jsx';
 import { Turnout } from '../components/turnout.jsx';
 import { UserText } from '../components/user_text.jsx';
 import { usePage, useProjector } from '../context.js';
+import { isLookingBack } from '../heading.js';
 import { needsOptionNumbers } from '../facts.js';
 import { sizesFrom } from '../fit.js';
 import { shownTurnout } from '../turnout.js';
@@ -33,7 +34,9 @@ function Voting({ standing, children, ...props }) {
     <Screen class="vote" {...props} heading={<Briefing scene={scene} state={state} />}>
       {children}
       <div class="vote-foot">
-        {scene.status !== 'waiting' && <Turnout scene={scene} state={state} since={since} size="hero" />}
+        {scene.status !== 'waiting' && !isLookingBack(scene) && (
+          <Turnout scene={scene} state={state} since={since} size="hero" />
+        )}
         {standing && <p class="standing">{standing}</p>}
       </div>
     </Screen>

@@ -66,7 +66,7 @@ test('an open vote has no check code, and only an open current round has a count
   assert.equal(sceneOf(state({ item: vote({ ends: 99, status: 'closed' }) })).ends, null);
 });
 
-test('an earlier round is shown with its own status, check code and results, whatever the current round is', () => {
+test('an earlier round is shown with its own status, check code and results, and the open round’s countdown', () => {
   const item = vote({
     round: 2,
     revealed: false,
@@ -79,7 +79,7 @@ test('an earlier round is shown with its own status, check code and results, wha
   const scene = sceneOf(state({ item, stage: { round: 1 }, tallies: [tally({ result })] }));
   assert.deepEqual(
     [scene.view, scene.earlier, scene.round, scene.check, scene.ends],
-    ['closed', true, 1, 'OLD1-OLD1', null],
+    ['closed', true, 1, 'OLD1-OLD1', 99],
   );
 });
 
