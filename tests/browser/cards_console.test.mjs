@@ -347,6 +347,8 @@ inEachEngine(
       await desk.sees('the console shows the revealed round', () =>
         /Round \D?2/.test(document.querySelector('.now-head .chips').textContent),
       );
+      await desk.presses('round');
+      assert.match(await seesElement(desk, '[data-dialog="round"]'), /can reveal that person’s secret vote/);
     });
   },
   ['chromium'],

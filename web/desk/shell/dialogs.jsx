@@ -86,7 +86,9 @@ export function createDialogs(desk) {
       confirmDialog(desk, {
         name: 'round',
         title: t('round_title', { n: item.round + 1 }),
-        text: t(isWritten(item) ? 'round_text_written' : 'round_text', { n: item.round }),
+        text:
+          t(isWritten(item) ? 'round_text_written' : 'round_text', { n: item.round }) +
+          (item.secrecy === 'secret' ? ` ${t('round_secret_warning')}` : ''),
         actions: [
           {
             act: 'round-sure',
