@@ -315,8 +315,12 @@ inEachEngine(
       assert.match(await seesElement(stage, '[data-part="open-round"]'), /Round \D?2\D? is open/);
       assert.doesNotMatch(await seesElement(stage, '#wall'), /Voting is closed|voted/);
       await chair.act('countdown', { item: 'v', seconds: 600, then: 'close' });
-      assert.match(await seesElement(desk, '.chip-time'), /Round \D?2.*\d:\d\d/);
-      await stage.sees('the countdown', () => /\d:\d\d/.test(document.querySelector('.status-end').textContent));
+      assert.match(await seesElement(desk, '[data-part="never-revealed"]'), /without its figures/);
+      assert.match(await seesElement(desk, '.chip-status'), /Round \D?1.*Closed/);
+      assert.match(await seesElement(desk, '.chip-time'), /Round \D?2.*Open.*\d:\d\d/);
+      await stage.sees('the countdown', () =>
+        /Round \D?2.*\d:\d\d/.test(document.querySelector('.status-end').textContent),
+      );
       await desk.click('.acts-more > [data-act="show-current-round"]');
       await stage.shows({ status: 'open' });
 

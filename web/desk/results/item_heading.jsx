@@ -12,7 +12,7 @@ import { Chip, Note, UserText } from '../components/text.jsx';
 import { displayOf } from '../editor/result_display.js';
 import { waitsWords } from '../ideas/carry.js';
 import { rareWeights } from '../state/rare_weights.js';
-import { roundStatus } from '../state/ui.js';
+import { roundStatus, wasNeverRevealed } from '../state/ui.js';
 import { verbOf } from '../state/verbs.js';
 import { warningFor } from '../state/warnings.js';
 import { isSurvey } from '../survey/survey.js';
@@ -39,19 +39,23 @@ export function ItemHeading({ item, round }) {
     <div class="now-head stack gap-1">
       {title}
       <p class="chips row">
-        <Chip class="chip-status" data-status={status} text={t(`status_${status}`)} />
+        <Chip
+          class="chip-status"
+          data-status={status}
+          text={joinFacts(round === item.round ? '' : t('round', { n: round }), t(`status_${status}`))}
+        />
         <Chip class="chip-secrecy" data-secrecy={secrecyOf(item)} text={badgeText(i18n, item)} />
         {left !== null && (
           <Chip
             class="chip-time num"
             data-near={left <= 10000 || undefined}
             text={joinFacts(
-              round === item.round ? '' : t('round', { n: item.round }),
+              round === item.round ? '' : joinFacts(t('round', { n: item.round }), t('status_open')),
               left > 0 ? i18n.clock(left) : t('time_over'),
             )}
           />
         )}
-        {(item.round > 1 || round > 1) && <Chip text={t('round', { n: round })} />}
+        {round > 1 && round === item.round && <Chip text={t('round', { n: round })} />}
         {status !== 'waiting' && (round === item.round || too_few) && (
           <Chip
             data-seen={item.revealed || undefined}
@@ -60,6 +64,9 @@ export function ItemHeading({ item, round }) {
         )}
         <span class="rule soft small">{joinFacts(...ruleParts(i18n, item), waitsWords(i18n, state, item))}</span>
       </p>
+      {wasNeverRevealed(item, round) && (
+        <Note class="sealed" data-part="never-revealed" text={t('round_never_revealed')} />
+      )}
       {groups && <Note class="sealed" data-part="weights" text={t('rare_weights', { groups })} />}
     </div>
   );

@@ -100,6 +100,12 @@ export const turnoutRound = (item, ui) => (item.status === 'closed' ? viewedRoun
 export const projectsOldRound = ({ stage }, item) =>
   stage.item === item.id && ![item.round, standingRound(item)].includes(stage.round ?? item.round);
 
+/** Revealing an empty round reveals the official one in its place, without setting its `seen`. @param {Item} item @param {number} round */
+export const wasNeverRevealed = (item, round) =>
+  round < item.round &&
+  !isByTables(item) &&
+  !item.rounds?.some((one) => one.seen && (one.round === round || (one.round > round && one.ballots === 0)));
+
 /** Only an item's latest round can be waiting or open. @param {Item} item @param {number} round */
 export const roundStatus = (item, round) => (round === item.round ? item.status : 'closed');
 

@@ -65,6 +65,11 @@ export function StatusLine({ scene, state, since, children }) {
             {i18n.t('check')} <bdi class="code">{check}</bdi>
           </p>
         )}
+        {ends !== null && scene.earlier && (
+          <p class="tag-status" data-status="open">
+            {i18n.t('round', { n: item?.round ?? 0 })}
+          </p>
+        )}
         {ends !== null && <Countdown ends={ends} seconds={state.items[item?.id ?? '']?.seconds} />}
         <Logos branding={workshop?.branding} size="small" />
       </div>
