@@ -92,6 +92,7 @@ function voteScene(state, item, round) {
   // `revealed` speaks of the current round. What may be seen of an earlier one, the server says by sending it or not.
   const uncut = state.stage.view === 'groups' && secrecyOf(item) === 'secret';
   const seen = tally?.result !== undefined && (earlier || item.revealed);
+  const exposes_voter = secrecyOf(item) === 'secret' && Math.abs((tally?.ballots ?? 0) - (before?.ballots ?? 0)) === 1;
   /** @type {View} */
   let view = 'hidden';
   // People who mark papers need the numbered options and the rule.
@@ -112,7 +113,10 @@ function voteScene(state, item, round) {
     round,
     earlier,
     stands: item.stands === round,
-    before: says(before) && !['no-quorum', 'void'].includes(before?.result?.decision?.is ?? '') ? before : null,
+    before:
+      !exposes_voter && says(before) && !['no-quorum', 'void'].includes(before?.result?.decision?.is ?? '')
+        ? before
+        : null,
     status,
     tally,
     uncut,

@@ -83,6 +83,23 @@ test('an earlier round is shown with its own status, check code and results, and
   );
 });
 
+test('secret rounds that differ by one ballot are not compared', () => {
+  for (const [secrecy, ballots, is_compared] of [
+    ['secret', 7, false],
+    ['secret', 5, false],
+    ['secret', 6, true],
+    ['named', 7, true],
+  ]) {
+    const item = vote({ round: 2, status: 'closed', revealed: true, secrecy }),
+      tallies = [tally({ result, ballots: 6 }), tally({ result, round: 2, ballots })];
+    assert.equal(
+      sceneOf(state({ item, stage: { round: 2 }, tallies })).before !== null,
+      is_compared,
+      `${secrecy} ${ballots}`,
+    );
+  }
+});
+
 test('two rounds stand side by side where the one before has a result', () => {
   const item = vote({ round: 2, revealed: true, status: 'closed', stands: 2 });
   const scene = sceneOf(state({ item, tallies: [tally({ result }), tally({ round: 2, result })] }));
