@@ -315,7 +315,7 @@ inEachEngine(
       assert.match(await seesElement(stage, '[data-part="open-round"]'), /Round \D?2\D? is open/);
       assert.doesNotMatch(await seesElement(stage, '#wall'), /Voting is closed|voted/);
       await chair.act('countdown', { item: 'v', seconds: 600, then: 'close' });
-      assert.match(await seesElement(desk, '[data-part="never-revealed"]'), /without its figures/);
+      assert.match(await seesElement(desk, '[data-part="never-revealed"]'), /figures stay hidden/);
       assert.match(await seesElement(desk, '.chip-status'), /Round \D?1.*Closed/);
       assert.match(await seesElement(desk, '.chip-time'), /Round \D?2.*Open.*\d:\d\d/);
       await stage.sees('the countdown', () =>

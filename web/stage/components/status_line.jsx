@@ -37,7 +37,7 @@ function VoteStatus({ scene, state, since }) {
           {scene.uncut ? `${secrecy} · ${i18n.t('secret_no_groups')}` : secrecy}
         </p>
       )}
-      {has_chart && <Turnout scene={scene} state={state} since={since} size="line" />}
+      {has_chart && !isLookingBack(scene) && <Turnout scene={scene} state={state} since={since} size="line" />}
       {quorum && <p data-fact="quorum-needed">{quorum}</p>}
       {factsOf(i18n, scene).map(({ key, text: fact, alarm, hidden }) => (
         <p key={key} hidden={hidden} data-fact={key} data-alarm={alarm ? '' : undefined}>
