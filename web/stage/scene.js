@@ -75,6 +75,15 @@ export function sceneOf(state) {
 /** @param {Tally|null} tally @returns {boolean} whether it has a result that says something */
 const says = (tally) => tally?.result !== undefined && (tally.result.turnout.counted > 0 || !!tally.result.flip_chart);
 
+/**
+ * A motion's required majority is drawn for one turnout, and one secret ballot more or less would point to its voter.
+ * @param {Item} item @param {Tally|null} tally @param {Tally|null} before
+ */
+function isComparable(item, tally, before) {
+  const difference = Math.abs((tally?.ballots ?? 0) - (before?.ballots ?? 0));
+  return item.in_favour ? difference === 0 : secrecyOf(item) !== 'secret' || difference !== 1;
+}
+
 /** A closed round without a ballot changes nothing: the wall says so and shows the one that stands. @param {State} state @param {Item} item @param {number} round */
 function idleRound(state, item, round) {
   const tally = tallyOf(state, item.id, round);
@@ -92,7 +101,6 @@ function voteScene(state, item, round) {
   // `revealed` speaks of the current round. What may be seen of an earlier one, the server says by sending it or not.
   const uncut = state.stage.view === 'groups' && secrecyOf(item) === 'secret';
   const seen = tally?.result !== undefined && (earlier || item.revealed);
-  const exposes_voter = secrecyOf(item) === 'secret' && Math.abs((tally?.ballots ?? 0) - (before?.ballots ?? 0)) === 1;
   /** @type {View} */
   let view = 'hidden';
   // People who mark papers need the numbered options and the rule.
@@ -114,7 +122,9 @@ function voteScene(state, item, round) {
     earlier,
     stands: item.stands === round,
     before:
-      !exposes_voter && says(before) && !['no-quorum', 'void'].includes(before?.result?.decision?.is ?? '')
+      isComparable(item, tally, before) &&
+      says(before) &&
+      !['no-quorum', 'void'].includes(before?.result?.decision?.is ?? '')
         ? before
         : null,
     status,

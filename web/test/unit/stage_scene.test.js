@@ -83,14 +83,16 @@ test('an earlier round is shown with its own status, check code and results, and
   );
 });
 
-test('secret rounds that differ by one ballot are not compared', () => {
-  for (const [secrecy, ballots, is_compared] of [
+test('secret rounds that differ by one ballot are not compared, nor are motions that differ in turnout', () => {
+  for (const [secrecy, ballots, is_compared, in_favour] of [
     ['secret', 7, false],
     ['secret', 5, false],
     ['secret', 6, true],
     ['named', 7, true],
+    ['named', 9, false, 'a'],
+    ['named', 6, true, 'a'],
   ]) {
-    const item = vote({ round: 2, status: 'closed', revealed: true, secrecy }),
+    const item = vote({ round: 2, status: 'closed', revealed: true, secrecy, in_favour }),
       tallies = [tally({ result, ballots: 6 }), tally({ result, round: 2, ballots })];
     assert.equal(
       sceneOf(state({ item, stage: { round: 2 }, tallies })).before !== null,
