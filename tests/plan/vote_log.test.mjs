@@ -104,7 +104,10 @@ test('an Arabic file runs from right to left, and texts stay text', async (t) =>
     xml = String(unzipped(await day.file('votes.xlsx')).get('xl/worksheets/sheet1.xml'));
   assert.notEqual(sheets[0].sheet, sheets[1].sheet);
   assert.match(sheets[0].sheet, /^[^[\]:*?/\\']{1,31}$/);
-  assert.deepEqual([sheets[0].data[0][0], ...sheets[0].data[2].slice(1)], [title, ...options.map(({ text }) => text)]);
+  assert.deepEqual(
+    [sheets[0].data[0][0], ...sheets[0].data[2].slice(1)],
+    [`${title} (1)`, ...options.map(({ text }) => text)],
+  );
   assert.match(xml, /rightToLeft="1"/);
   assert.doesNotMatch(xml, /<f>/);
   assert.equal((await day.csv())[0].option, "'=1+1");
@@ -125,4 +128,40 @@ test('the API, the archive and sawt export give the same files', async (t) => {
     unzipped(await day.file('hand-over.zip')).get(`sawt-${code}/vote-log-en.xlsx`),
     await day.file('votes.xlsx'),
   );
+});
+
+test('sums by question and option keep votes and options with the same text apart', async (t) => {
+  const texts = { a: 'Road', b: 'road', c: 'Road (2)', d: '-1', e: '1' },
+    options = Object.entries(texts).map(([id, text]) => ({ id, text })),
+    items = [poll('before', { title: 'First?' }), poll('after', { title: 'First?' }), poll('other', { options })],
+    day = await openWorkshop(t, items, people(4));
+  await day.vote('before', choosing('aaab'));
+  await day.vote('after', choosing('abbb'));
+  await day.vote('other', choosing('aabc'));
+  const sums = {};
+  for (const { question, option, counted } of await day.csv())
+    sums[`${question}: ${option}`] = (sums[`${question}: ${option}`] ?? 0) + Number(counted);
+  assert.deepEqual(sums, {
+    'First? (1): A': 3,
+    'First? (1): B': 1,
+    'First? (2): A': 1,
+    'First? (2): B': 3,
+    'other: Road (1)': 2,
+    'other: road (2) (2)': 1,
+    'other: Road (2) (3)': 1,
+    "other: '-1": 0,
+    'other: 1': 0,
+  });
+});
+
+test('the date and each opening and close of a round follow its table, without those of a ballot that was edited since', async (t) => {
+  const day = await openWorkshop(t, [poll('v')], people(1));
+  for (const command of ['open', 'close']) await day.act(command, { item: 'v' });
+  await day.act('replace', { item: 'v', what: poll('v') });
+  for (const command of ['open', 'close', 'open']) await day.act(command, { item: 'v' });
+  const [last_row] = (await day.sheets())[0].data.at(-1);
+  for (const text of [last_row, (await day.csv())[0].note.split(' | ').at(-1)]) {
+    assert.match(text, /^\w+, \d+ \w+ \d{4} · /);
+    assert.deepEqual(text.match(/\w+(?=: \d\d:\d\d UTC)/g), ['Opened', 'Closed', 'Opened']);
+  }
 });

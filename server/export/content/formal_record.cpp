@@ -28,6 +28,20 @@ std::string voting_period_text(const voice& in, utc_seconds from, utc_seconds to
     return in(words::pair, in(words::voting_time), isolated(period));
 }
 
+// In turn, starting with an opening. Annulling an open round closes it.
+std::vector<utc_seconds> opening_and_closing_times(const minutes& told, const decision& of) {
+    std::vector<utc_seconds> times;
+    for (const step& one : told.steps) {
+        const bool is_about_vote = one.item == of.plan.id;
+        if (is_about_vote && (one.what == deed::remove || one.what == deed::replace)) times.clear();
+        if (!is_about_vote || one.round != of.round) continue;
+        const bool is_open = times.size() % 2 == 1;
+        const bool closes = one.what == deed::close || (one.what == deed::annul && one.option.empty());
+        if (is_open ? closes : one.what == deed::open) times.push_back(one.at);
+    }
+    return times;
+}
+
 std::vector<std::string> officers_or(const voice& in, const minutes& told, const std::string& blank) {
     const meeting_rules meeting = told.plan.meeting.value_or(meeting_rules{});
     const auto officer = [&](word office, const std::string& name) {
@@ -39,8 +53,7 @@ std::vector<std::string> officers_or(const voice& in, const minutes& told, const
 
 std::string round_title_text(const voice& in, const decision& of) {
     std::string title = quoted_name(in, in.text(of.plan.title));
-    if (of.rounds > 1)
-        title += " · " + in(words::round, in.number(std::uint64_t{of.round}), in.number(std::uint64_t{of.rounds}));
+    if (of.rounds > 1) title += " · " + round_text(in, of);
     return title;
 }
 
@@ -85,8 +98,22 @@ std::vector<std::string> quorum_lines(const voice& in, const minutes& told) {
 std::string vote_record_text(const voice& in, const decision& of) {
     std::vector<std::string> parts;
     if (of.opened && of.closed) parts.push_back(voting_period_text(in, of.opened->at, of.closed->at));
-    if (const auto needed = ballots_for_quorum(of); needed && of.ballots >= *needed)
-        parts.push_back(in(words::quorum_met_with, in.number(of.ballots), in.number(*needed)));
+    if (std::string quorum = quorum_met_text(in, of); !quorum.empty()) parts.push_back(std::move(quorum));
+    return joined(parts, " · ");
+}
+
+std::string quorum_met_text(const voice& in, const decision& of) {
+    const auto needed = ballots_for_quorum(of);
+    return needed && of.ballots >= *needed ? in(words::quorum_met_with, in.number(of.ballots), in.number(*needed)) : "";
+}
+
+std::string voting_times_text(const voice& in, const minutes& told, const decision& of) {
+    const std::vector<utc_seconds> times = opening_and_closing_times(told, of);
+    std::vector<std::string> parts;
+    for (std::size_t i = 0; i < times.size(); ++i) {
+        if (i == 0 || in.date(times[i]) != in.date(times[i - 1])) parts.push_back(in.date(times[i]));
+        parts.push_back(in(words::pair, in(i % 2 == 0 ? words::opened : words::closed), isolated(in.clock(times[i]))));
+    }
     return joined(parts, " · ");
 }
 

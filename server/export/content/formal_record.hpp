@@ -24,6 +24,12 @@ std::string vote_record_text(const voice& in, const decision& of);
 // The same for each runoff of this vote.
 std::vector<std::string> runoff_record_lines(const voice& in, const minutes& told, const decision& of);
 
+// That the vote had its quorum; "" if it had none or missed it.
+std::string quorum_met_text(const voice& in, const decision& of);
+
+// Each opening and close of a round: "Tuesday, 24 November 2026 · Opened: 10:00 UTC+2 · Closed: 10:05 UTC+2".
+std::string voting_times_text(const voice& in, const minutes& told, const decision& of);
+
 // How the counted, blank, spoiled and invalid ballots add up; "" if all are of one kind.
 std::string ballot_sum_text(const voice& in, const decision& of);
 

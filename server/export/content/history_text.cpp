@@ -150,9 +150,7 @@ std::vector<std::string> round_results(const voice& in, const minutes& told, con
         std::vector<std::string> facts{foremost(in, one, std::max<std::size_t>(3, one.plan.options.size())),
             content::facts_line(in, one, content::facts_for::round)};
         std::erase(facts, "");
-        return in(words::pair,
-            in(words::round, in.number(std::uint64_t{one.round}), in.number(std::uint64_t{one.rounds})),
-            joined(facts, " · "));
+        return in(words::pair, round_text(in, one), joined(facts, " · "));
     };
     std::vector<std::string> lines;
     for (const decision& other : told.decisions)

@@ -231,6 +231,10 @@ std::string refused_text(const voice& in, const decision& of) {
     return in.number(all) + (parts.empty() ? "" : " (" + parts + ")");
 }
 
+std::string round_text(const voice& in, const decision& of) {
+    return in(words::round, in.number(std::uint64_t{of.round}), in.number(std::uint64_t{of.rounds}));
+}
+
 std::string quoted_name(const voice& in, std::string name) { return in(words::quoted, isolated(std::move(name))); }
 
 }  // namespace sawt::exporting

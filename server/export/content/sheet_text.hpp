@@ -63,6 +63,9 @@ std::string foremost(const voice& in, const decision& of, std::size_t named_max 
 // "34: 30 too late, 4 against the rules"
 std::string refused_text(const voice& in, const decision& of);
 
+// "Round 1 of 2"
+std::string round_text(const voice& in, const decision& of);
+
 // A name in quotation marks and isolates.
 std::string quoted_name(const voice& in, std::string name);
 

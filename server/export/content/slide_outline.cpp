@@ -88,7 +88,7 @@ void add_text_slides(std::string_view title, const std::string& text, std::vecto
 std::string slide_facts(const voice& in, const decision& of) {
     std::string facts = facts_line(in, of, facts_for::slide);
     if (of.status != item_status::open || of.rounds == 1) return facts;
-    return in(words::round, in.number(std::uint64_t{of.round}), in.number(std::uint64_t{of.rounds})) + " · " + facts;
+    return round_text(in, of) + " · " + facts;
 }
 
 void add_vote_slides(const voice& in, const decision& vote, std::vector<std::string> related, bool is_strategy,

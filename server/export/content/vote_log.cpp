@@ -3,6 +3,7 @@
 #include "server/disclosure/rules.hpp"
 #include "server/export/content/annulled.hpp"
 #include "server/export/content/chart_text.hpp"
+#include "server/export/content/formal_record.hpp"
 #include "server/export/content/notice_text.hpp"
 #include "server/export/content/result_facts.hpp"
 #include "server/export/content/sheet_text.hpp"
@@ -10,14 +11,43 @@
 #include "server/export/content/vote_log_ballots.hpp"
 #include "server/export/html.hpp"
 #include "server/export/words.hpp"
+#include "server/record/counting/word_terms.hpp"
 #include "server/record/results/number_unit.hpp"
 
 #include <algorithm>
 #include <iterator>
+#include <map>
 
 namespace sawt::exporting {
 
 namespace {
+
+struct numbered_name {
+    std::string text;
+    std::size_t number;  // on the ballot or the agenda
+};
+
+// Without differences of case and spacing. The added letters keep punctuation at the ends, as in "-1" and "C++".
+std::string compared_form(const std::string& name) { return term_of("x " + name + " x").value_or(name); }
+
+// Adds its number to each name that a spreadsheet would take for another, so that sums by name keep them apart.
+std::vector<std::string> distinct_names(const voice& in, std::vector<numbered_name> names) {
+    for (bool has_changed = true; has_changed;) {  // a numbered name can equal one that was typed so
+        has_changed = false;
+        std::map<std::string, std::vector<numbered_name*>> by_text;
+        for (numbered_name& one : names) by_text[compared_form(one.text)].push_back(&one);
+        for (const auto& [text, same] : by_text) {
+            const auto has_other_number = [number = same.front()->number](
+                                              const numbered_name* one) { return one->number != number; };
+            if (std::ranges::none_of(same, has_other_number)) continue;
+            for (numbered_name* one : same) one->text += " (" + in.number(one->number) + ")";
+            has_changed = true;
+        }
+    }
+    std::vector<std::string> texts;
+    std::ranges::transform(names, std::back_inserter(texts), &numbered_name::text);
+    return texts;
+}
 
 std::vector<vote_log_column> vote_log_columns(const voice& in, const decision& of) {
     const nlohmann::json params = parameters_in_force(of.plan);
@@ -30,17 +60,19 @@ std::vector<vote_log_column> vote_log_columns(const voice& in, const decision& o
     if (criteria.empty()) criteria.emplace_back();
     if (asks_for_number(of.plan) && !has_unit(of.plan))
         return {{of.plan.options.front().id, in.text(of.plan.title), ""}};
-    std::vector<vote_log_column> columns;
+    std::vector<numbered_name> options;
     for (const option& one : of.plan.options)
-        for (const std::string& criterion : criteria)
-            columns.push_back({one.id, marked(in, of, one.id, in.text(one.text)), criterion});
+        options.push_back({marked(in, of, one.id, in.text(one.text)), options.size() + 1});
+    const std::vector<std::string> names = distinct_names(in, std::move(options));
+    std::vector<vote_log_column> columns;
+    for (std::size_t i = 0; i < names.size(); ++i)
+        for (const std::string& criterion : criteria) columns.push_back({of.plan.options[i].id, names[i], criterion});
     return columns;
 }
 
 std::string vote_log_title(const voice& in, const decision& of) {
     std::string title = in.text(of.plan.title);
-    if (of.rounds > 1)
-        title += " · " + in(words::round, in.number(std::uint64_t{of.round}), in.number(std::uint64_t{of.rounds}));
+    if (of.rounds > 1) title += " · " + round_text(in, of);
     return of.is_void() ? in(words::void_mark, title) : title;
 }
 
@@ -91,12 +123,21 @@ std::string vote_log::warning() const {
 }
 
 void vote_log::each_round(const std::function<void(const vote_log_round&)>& visit) const {
+    std::vector<const decision*> listed;
+    std::vector<numbered_name> names;
     for (const decision& one : told_.decisions) {
         if (one.status == item_status::waiting || is_by_tables(one.plan) || asks_for_reasons(one.plan)) continue;
+        listed.push_back(&one);
+        names.push_back({vote_log_title(in_, one), one.number});
+    }
+    const std::vector<std::string> titles = distinct_names(in_, std::move(names));
+    for (std::size_t i = 0; i < listed.size(); ++i) {
+        const decision& one = *listed[i];
         const vote_log_ballots ballots(in_, replayed_, table_, one);
         vote_log_round round;
         round.vote = &one;
-        round.title = vote_log_title(in_, one);
+        round.title = titles[i];
+        round.times = content::voting_times_text(in_, told_, one);
         round.columns = vote_log_columns(in_, one);
         if (one.decided.is != verdict::kind::withheld) round.totals = ballots.totals();
         round.has_weights = one.is_weighted();

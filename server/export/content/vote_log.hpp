@@ -1,5 +1,6 @@
 // The vote log: for each round, the ballots that count, as a table that can be added up. The Excel and CSV files both
-// write this model. It has no pseudonyms, groups, channels or times, and rows are sorted by what they show. Pure.
+// write this model. It has no pseudonyms, groups, channels or times of ballots, and rows are sorted by what they show.
+// Pure.
 #pragma once
 
 #include "server/export/content/log_table.hpp"
@@ -13,7 +14,7 @@ namespace sawt::exporting {
 
 struct vote_log_column {
     std::string option_id;
-    std::string option;     // its name, marked if it is annulled
+    std::string option;     // its name, marked if it is annulled, and numbered if another has the same
     std::string criterion;  // of a matrix; otherwise ""
 };
 
@@ -35,9 +36,10 @@ struct vote_log_row {
 
 struct vote_log_round {
     const decision* vote = nullptr;
-    std::string title;
+    std::string title;               // with the vote's number if another has the same
     std::string lead;                // what a reader must know before adding up
     std::vector<std::string> notes;  // the result, its notices and its rule
+    std::string times;               // when it opened and closed
     std::vector<vote_log_column> columns;
     vote_log_figures totals;  // empty if the method adds nothing up
     bool has_weights = false;

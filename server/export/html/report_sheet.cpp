@@ -111,9 +111,7 @@ std::string section(const decision& of, const char* looks) {
         std::to_string(of.round) + "\">";
 }
 
-std::string round_name(const voice& in, const decision& of) {
-    return escaped(in(words::round, in.number(std::uint64_t{of.round}), in.number(std::uint64_t{of.rounds})));
-}
+std::string round_name(const voice& in, const decision& of) { return escaped(round_text(in, of)); }
 
 // A round that is not the vote's result: a line where it had no ballot.
 std::string other_round(const voice& in, const minutes& told, const decision& of) {

@@ -116,6 +116,7 @@ void write_vote_log_workbook(const voice& in, const vote_log& votes, ooxml::part
         vote_log_sheet(in, round, book).write(rows_max);
         if (!warning.empty()) book.add_paragraph(warning, cell_style::note);
         book.add_paragraph(votes.title(), cell_style::note);
+        if (!round.times.empty()) book.add_paragraph(round.times, cell_style::note);
         book.end_sheet();
     });
     if (is_empty) {

@@ -1,5 +1,6 @@
 #include "server/export/plain_text/vote_log_csv.hpp"
 
+#include "server/export/html.hpp"
 #include "server/export/plain_text/csv.hpp"
 
 #include <boost/algorithm/string/replace.hpp>
@@ -43,6 +44,7 @@ public:
         const decision& vote = *round.vote;
         std::string note = round.lead;
         for (const std::string& one : round.notes) note.append("\n").append(one);
+        if (!round.times.empty()) note.append("\n").append(without_isolates(round.times));
         vote_log_line line{.question = csv_cell(round.title),
             .type = "note",
             .item = csv_cell(vote.plan.id),

@@ -210,9 +210,7 @@ void workbook::inside::write_results() {
     lxw_row_t row = 0;
     for (const decision& one : told.decisions) {
         if (one.status == item_status::waiting) continue;
-        const std::string round = one.rounds > 1
-            ? " · " + in(words::round, in.number(std::uint64_t{one.round}), in.number(std::uint64_t{one.rounds}))
-            : "";
+        const std::string round = one.rounds > 1 ? " · " + round_text(in, one) : "";
         text(on, row++, 0, in.number(one.number) + ". " + in.text(one.plan.title) + round,
             one.is_void() ? struck_title : title);
         if (const std::string note = content::conditions_text(in, one); !note.empty())
