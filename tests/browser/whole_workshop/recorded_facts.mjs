@@ -14,6 +14,7 @@ export async function correctRole(desk, running) {
     return select && [[...select.options].find(({ selected }) => !selected).value, select.value];
   }, ROLE);
   for (const role of roles ?? []) {
+    await desk.unfoldsTo(ROLE);
     await desk.picks(ROLE, role);
     await until(`the role ${role} in the log`, async () =>
       String((await bytes(running, 'log.jsonl')).body).includes(`"role":"${role.split(' ')[0]}","type":"role"`),

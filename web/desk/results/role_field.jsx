@@ -26,16 +26,19 @@ export function RoleField({ item }) {
   }
 
   return (
-    <div class="role-field" data-part="role" data-assumed={item.role ? undefined : ''}>
-      <SelectField
-        name="recorded-role"
-        label={t('role_in_documents')}
-        value={role === 'motion' ? `motion ${in_favour}` : role}
-        options={choices}
-        onChange={correct}
-      />
-      <Note class="small soft" text={t(item.role ? 'role_can_change' : 'role_assumed')} />
-      {roles.includes('poll') && options.length > 1 && <Note class="small soft" text={t('role_was_poll')} />}
-    </div>
+    <details class="rule-more">
+      <summary data-act="result-more">{t('more_steps')}</summary>
+      <div class="role-field" data-part="role" data-assumed={item.role ? undefined : ''}>
+        <SelectField
+          name="recorded-role"
+          label={t('role_in_documents')}
+          value={role === 'motion' ? `motion ${in_favour}` : role}
+          options={choices}
+          onChange={correct}
+        />
+        <Note class="small soft" text={t(item.role ? 'role_can_change' : 'role_assumed')} />
+        {roles.includes('poll') && options.length > 1 && <Note class="small soft" text={t('role_was_poll')} />}
+      </div>
+    </details>
   );
 }
