@@ -86,7 +86,8 @@ void api::download(const net::request& asked, room_host* host, const answer& don
         auto made = make_download(rooms_.log(), code, kind.format,
             {language, &signer, [&](entry_number) { held_back = " from before the secret vote that is still open"; },
                 as, delimiter, progress, choice, has_annex, [&](std::uint64_t count) { hidden_texts = count; },
-                [&](const std::string& suffix) { name.insert(name.rfind('.'), suffix); }});
+                [&](const std::string& suffix) { name.insert(name.rfind('.'), suffix); },
+                net::query_value(asked.query, "layout") == "page"});
         if (made.error() == unknown_plan_number())
             return done(error(404, "not-found", asked, unknown_plan_text(choice) + held_back));
         if (!made) {

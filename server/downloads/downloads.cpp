@@ -188,9 +188,11 @@ std::string file_name_suffix(const exporting::minutes& told, download_format for
     return (issued ? "-report-" + std::to_string(issued->number) : "-draft-" + plan.period->to) + tag;
 }
 
-std::string report_html(const exporting::minutes& told, std::string_view language, bool has_annex = true) {
+std::string report_html(const exporting::minutes& told, std::string_view language, const download_terms& on = {}) {
     const std::string fonts = font_faces();
-    return exporting::report_of(told, {std::string(language), fonts, &platform::local_offset, has_annex}).html;
+    return exporting::report_of(
+        told, {std::string(language), fonts, &platform::local_offset, on.has_annex, on.prefers_one_page})
+        .html;
 }
 
 // The public plan page as a file.
@@ -332,8 +334,8 @@ boost::system::result<platform::file> make_illustrated(
     if (format == download_format::hand_over) return make_hand_over(entries, *told, on.signer);
     auto file = platform::file::scratch();
     if (!file) return file.error();
-    file->write(format == download_format::preview ? preview_html(*told, on.language)
-                                                   : report_html(*told, on.language, on.has_annex));
+    file->write(
+        format == download_format::preview ? preview_html(*told, on.language) : report_html(*told, on.language, on));
     if (const auto failed = file->finish()) return failed;
     return file;
 }

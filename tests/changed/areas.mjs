@@ -17,7 +17,8 @@ export const SUBJECTS = {
   results:
     'chart_images console_modes every_act main_job meaning idea_board result_notes secrecy sharing verdicts verify_now',
   verification: 'check check_cards compare every_act plan_choices receipts verify_now',
-  exports: 'every_voice main_job meaning plan plan_mode secrecy sharing take_home take_home_verdicts verdicts',
+  exports:
+    'every_voice main_job meaning plan plan_mode printed_result secrecy sharing take_home take_home_verdicts verdicts',
   plain: 'plain plain_layout',
   connections: 'answers beyond_the_room door join_address keys killed links networks',
   every_page: 'keys letters look notices pages whole_workshop',

@@ -63,12 +63,15 @@ async function documentsIn(workshop, lang, archive, has_cards) {
     plan_page = published.ok ? await published.text() : archive.get(`sawt-${workshop.code}/plan-${lang}.html`);
   const word = wordText(await file('plan.docx')),
     minutes = wordText(await file('minutes.docx')),
-    strategy = wordText(await file('strategy.docx'));
+    strategy = wordText(await file('strategy.docx')),
+    report = htmlText(await file('report.html')),
+    one_page = htmlText(await download(workshop, `report.html?layout=page&lang=${lang}`));
   return {
     // `plan.docx` is one of these, unless a meeting with a strategy also had motions or elections.
     ...(minutes !== word && { minutes }),
     ...(minutes !== word && strategy !== word && { strategy }),
-    report: htmlText(await file('report.html')),
+    report,
+    ...(one_page !== report && { one_page }),
     word,
     slides: slidesText(await file('slides.pptx')),
     ...(minutes !== word && { strategy_slides: slidesText(await file('strategy.pptx')) }),

@@ -2,6 +2,8 @@
 
 #include "server/export/accent.hpp"
 #include "server/export/content/sheet_text.hpp"
+#include "server/export/html.hpp"
+#include "server/export/text_direction.hpp"
 #include "server/export/words.hpp"
 #include "server/export/content/category_board.hpp"
 
@@ -20,6 +22,13 @@ std::string scale_end_label(const voice& in, const nlohmann::json& params, const
     const auto read = read_text(params[end], end);
     const auto* label = std::get_if<local_text>(&read);
     return label == nullptr ? std::string{} : std::string(in.text(*label));
+}
+
+// LibreOffice scrambles a left-to-right label that has a right-to-left word. The line above the chart has the currency.
+std::string cost_label(const voice& in, const decision& of, const sheet_words& cost) {
+    const std::string money = nlohmann::json::parse(of.plan.params).value("money", std::string());
+    if (in.is_right_to_left() || !runs_right_to_left(money)) return said(in, of, cost);
+    return in.sheet(cost.key, {{"n", in.number(std::get<rational>(cost.with.front().second))}});
 }
 
 }  // namespace
@@ -73,6 +82,22 @@ std::string tie_text(const voice& in, const chart_row& row) {
         if (note.key.starts_with("tied_"))
             return std::string(in(note.key == "tied_order" ? words::tie_by_order : words::tie_by_rounds));
     return {};
+}
+
+std::vector<std::string> row_notes(const voice& in, const decision& of, const chart_row& row) {
+    const chart_kind kind = of.chart.layout.kind;
+    std::vector<std::string> notes;
+    for (std::size_t i = 0; kind == chart_kind::plane && i < row.parts.size(); ++i)
+        notes.push_back(in(words::pair, isolated(in.text(of.chart.plane[i].name)), in.number(row.parts[i])));
+    for (const sheet_words& note : row.notes)
+        if (note.key == "costs")
+            notes.push_back(cost_label(in, of, note));
+        else if (kind == chart_kind::diverging || note.key == "runoff" || note.key == "elected_in" ||
+            note.key == "out_in")
+            notes.push_back(said(in, of, note));
+    if (std::string raters = raters_text(in, of, row.id); !raters.empty()) notes.push_back(std::move(raters));
+    if (std::string tie = tie_text(in, row); !tie.empty()) notes.push_back(std::move(tie));
+    return notes;
 }
 
 std::vector<std::string> chart_remarks(const voice& in, const decision& of) {

@@ -24,6 +24,9 @@ std::string row_mark(const voice& in, const chart_model& chart, const chart_row&
 // That an option is tied, or which rule settled its tie. "" if it had none.
 std::string tie_text(const voice& in, const chart_row& row);
 
+// What a row's bar, value, rank and star do not say already, such as its cost or a tie.
+std::vector<std::string> row_notes(const voice& in, const decision& of, const chart_row& row);
+
 // The sentences beside a chart: how much of a budget is allocated, what a scale's ends mean, and why the order is not
 // that of the bars.
 std::vector<std::string> chart_remarks(const voice& in, const decision& of);

@@ -5,7 +5,6 @@
 #include "server/export/html.hpp"
 #include "server/export/content/sheet_text.hpp"
 #include "server/export/content/strategy_parts.hpp"
-#include "server/export/text_direction.hpp"
 #include "server/export/text_length.hpp"
 #include "server/export/words.hpp"
 #include "server/record/results/number_unit.hpp"
@@ -33,29 +32,12 @@ std::string chart_name(const voice& in, const decision& of, const std::string& i
     return of.is_void(id) ? in(words::void_mark, name) : name;
 }
 
-// LibreOffice scrambles a left-to-right label that has a right-to-left word. The line above the chart has the currency.
-std::string cost_label(const voice& in, const decision& of, const sheet_words& cost) {
-    const std::string money = nlohmann::json::parse(of.plan.params).value("money", std::string());
-    if (in.is_right_to_left() || !runs_right_to_left(money)) return said(in, of, cost);
-    return in.sheet(cost.key, {{"n", in.number(std::get<rational>(cost.with.front().second))}});
-}
-
-// What the bar, the rank and the star do not say already.
+// An Office chart prints no value beside a stacked bar or a missing one.
 std::vector<std::string> label_notes(const voice& in, const decision& of, const chart_row& row) {
-    const chart_kind kind = of.chart.layout.kind;
-    std::vector<std::string> notes;
-    if (const std::string value = cell_text(in, of, row.value); value.empty() || kind == chart_kind::diverging)
-        notes.push_back(value.empty() ? "–" : isolated(value));
-    for (std::size_t i = 0; kind == chart_kind::plane && i < row.parts.size(); ++i)
-        notes.push_back(in(words::pair, isolated(in.text(of.chart.plane[i].name)), in.number(row.parts[i])));
-    for (const sheet_words& note : row.notes)
-        if (note.key == "costs")
-            notes.push_back(cost_label(in, of, note));
-        else if (kind == chart_kind::diverging || note.key == "runoff" || note.key == "elected_in" ||
-            note.key == "out_in")
-            notes.push_back(said(in, of, note));
-    if (std::string raters = raters_text(in, of, row.id); !raters.empty()) notes.push_back(std::move(raters));
-    if (std::string tie = tie_text(in, row); !tie.empty()) notes.push_back(std::move(tie));
+    std::vector<std::string> notes = row_notes(in, of, row);
+    const std::string value = cell_text(in, of, row.value);
+    if (value.empty() || of.chart.layout.kind == chart_kind::diverging)
+        notes.insert(notes.begin(), value.empty() ? "–" : isolated(value));
     return notes;
 }
 

@@ -1,6 +1,8 @@
 #include "server/export/html/report.hpp"
 
+#include "server/export/content/single_result.hpp"
 #include "server/export/html.hpp"
+#include "server/export/html/one_page.hpp"
 #include "server/export/html/report_parts.hpp"
 #include "server/export/html/strategy_html.hpp"
 #include "server/export/words.hpp"
@@ -52,6 +54,11 @@ report report_of(const minutes& told, const report_options& options) {
     std::string style(options.font_faces);
     style += report_style;
     style += accent_style(told.plan.look.accent);
+    const std::string title = in.text(told.plan.title) + " · " + std::string(in(words::report));
+    if (const decision* vote = options.prefers_one_page ? content::single_vote(told) : nullptr) {
+        const one_page page = one_page_of(in, told, *vote);
+        return whole_page(in, title, style + page.style, "data:", page.body);
+    }
     // Its own rule, since it is the one that depends on the workshop; the code is six digits and the digits one of two
     // words.
     style += "@page{@bottom-center{content:\"" + in.digits(told.code) + " \\b7  \" counter(page," +
@@ -66,7 +73,7 @@ report report_of(const minutes& told, const report_options& options) {
         if (one.speaks && one.status != item_status::waiting) body += vote_sheet(in, told, history, one) + "\n";
     body += audience_questions(in, told);
     if (options.has_annex) body += appendix(in, told);
-    return whole_page(in, in.text(told.plan.title) + " · " + std::string(in(words::report)), style, "data:", body);
+    return whole_page(in, title, style, "data:", body);
 }
 
 }  // namespace sawt::exporting

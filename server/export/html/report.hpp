@@ -17,6 +17,7 @@ struct report_options {
                                   // reader's system
     time_zone zone;
     bool has_annex = true;
+    bool prefers_one_page = false;  // gives the one-page result instead, if the workshop has held only one vote
 };
 
 struct report {

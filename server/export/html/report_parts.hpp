@@ -58,6 +58,9 @@ std::string vote_sheet(
 // The tables behind a result, with pictures, and what each stakeholder group said.
 std::string result_tables(const voice& in, const minutes& told, const decision& of);
 
+// The legend of a chart of ratings; "" for other charts.
+std::string scale_key(const voice& in, const decision& of, const std::string& accent);
+
 // What people wrote: each text under the option that it became part of, with those it was put together with, and the
 // rest as not taken up. "" where no option grew from it and it is a cloud of words.
 std::string ideas(const voice& in, const minutes& told, const decision& of);

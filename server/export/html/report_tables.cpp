@@ -163,16 +163,6 @@ std::string terms_html(const voice& in, const decision& of, const sheet_table& t
     return html + "</p>";
 }
 
-std::string scale_key(const voice& in, const decision& of, const std::string& accent) {
-    const std::size_t count = of.chart.classes.size();
-    std::string html;
-    for (std::size_t i = 0; i < count; ++i)
-        html += R"(<svg class="swatch" viewBox="0 0 10 10" aria-hidden="true" focusable="false"><rect fill="#)" +
-            class_colour(i, count, accent) + R"(" width="10" height="10"/></svg> )" + bdi(class_text(in, of, i)) + " ";
-    if (const std::string ends = scale_ends_text(in, of); !ends.empty()) html += bdi(ends);
-    return html.empty() ? "" : "<p class=\"key\">" + html + "</p>";
-}
-
 // Rows that are no option stay at the end.
 sheet_table in_chart_order(sheet_table table, const chart_model& chart) {
     std::ranges::stable_sort(
@@ -208,6 +198,16 @@ std::string group_notes(const voice& in, const minutes& told, const decision& of
 }
 
 }  // namespace
+
+std::string scale_key(const voice& in, const decision& of, const std::string& accent) {
+    const std::size_t count = of.chart.classes.size();
+    std::string html;
+    for (std::size_t i = 0; i < count; ++i)
+        html += R"(<svg class="swatch" viewBox="0 0 10 10" aria-hidden="true" focusable="false"><rect fill="#)" +
+            class_colour(i, count, accent) + R"(" width="10" height="10"/></svg> )" + bdi(class_text(in, of, i)) + " ";
+    if (const std::string ends = scale_ends_text(in, of); !ends.empty()) html += bdi(ends);
+    return html.empty() ? "" : "<p class=\"key\">" + html + "</p>";
+}
 
 std::string result_tables(const voice& in, const minutes& told, const decision& of) {
     const auto& tables = of.sheet.tables;

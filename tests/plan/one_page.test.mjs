@@ -1,0 +1,103 @@
+// What the one-page result says, and which workshops get it. tests/browser/printed_result.test.mjs counts its pages.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { htmlText } from '../documents/html_text.mjs';
+import { poll } from '../support/agenda.mjs';
+import { openWorkshop } from './vote_log.mjs';
+
+const NAMES = { lab: 'Laboratory', school: 'School', water: 'Water <b>works</b>', shop: 'Shop' };
+const optionsOf = (ids) => ids.map((id) => ({ id, text: NAMES[id] }));
+const priorities = (id = 'priorities') =>
+  poll(id, {
+    title: 'What comes first?',
+    role: 'priorities',
+    method: 'dots',
+    params: { dots: 5, cap: 3, seats: 2 },
+    options: optionsOf(Object.keys(NAMES)),
+  });
+const times = (count, ballot) => Array(count).fill(ballot);
+const CLEAR = times(6, { points: { water: 3, lab: 2 } });
+
+async function open(t, items) {
+  const day = await openWorkshop(t, items, times(7, {}));
+  return {
+    ...day,
+    page: async () => htmlText(await day.file('report.html?layout=page')).replace(/[\u2066-\u2069]/gu, ''),
+    async hold(item, ballots, round) {
+      await day.vote(item, ballots, round);
+      await day.act('close', { item });
+      await day.act('reveal', { item });
+    },
+  };
+}
+
+test('the page has the question, date, winners, chart, turnout and check code, and nothing for auditors', async (t) => {
+  const day = await open(t, [priorities(), poll('never-opened')]);
+  await day.hold('priorities', CLEAR);
+  const page = await day.page(),
+    [{ 'check code': check }] = await day.csv();
+  assert.match(page, /^\w+, \d+ \w+ \d{4} · Opened: \d\d:\d\d UTC\S* · (.+ · )?Closed: \d\d:\d\d/m);
+  assert.match(page, /^# What comes first\?\nAdopted:\n- Water <b>works<\/b>\n- Laboratory\n/m);
+  assert.deepEqual(page.match(/^\| \d.*/gm), [
+    '| 1 | ★ Water <b>works</b> | | 18 |',
+    '| 2 | ★ Laboratory | | 12 |',
+    '| 3 | School | | 0 |',
+    '| 3 | Shop | | 0 |',
+  ]);
+  assert.match(page, /Ballots: 6 of 7/);
+  assert.ok(page.includes(`Check code: ${check}`));
+  assert.equal(page.match(/Laboratory/g).length, 2, 'once as a winner, and once in the chart');
+  assert.doesNotMatch(page, /No project|tie_break|[0-9a-f]{32}|never-opened/);
+  assert.match(htmlText(await day.file('report.html')), /tie_break/, 'the full report keeps its annex');
+});
+
+test('a vote with its runoff, an annulled predecessor and a side question is one vote', async (t) => {
+  const day = await open(t, [
+    priorities('first-try'),
+    priorities(),
+    poll('lunch', { title: 'Lunch?', role: 'aside', decides: false }),
+  ]);
+  await day.hold('first-try', [{ points: { shop: 3 } }]);
+  await day.act('void', { item: 'first-try', text: 'It was a test' });
+  await day.hold('priorities', times(6, { points: { lab: 3, school: 1, shop: 1 } }));
+  assert.match(await day.page(), /^Undecided: School, Shop are tied for one place$/m);
+
+  const runoff = poll('runoff', { options: optionsOf(['school', 'shop']), runoff_of: { item: 'priorities' } });
+  await day.act('add', { what: runoff });
+  await day.hold('runoff', [...times(4, { choice: 'school' }), { choice: 'shop' }]);
+  await day.hold('lunch', times(5, { choice: 'b' }));
+  const page = await day.page();
+  assert.match(page, /^Adopted:\n- Laboratory\n- School\nThe runoff settled the tie in favour of School$/m);
+  assert.match(page, /runoff to settle the tie: “School” \(4 votes\), “Shop” \(1 vote\)/);
+  assert.match(page, /^“What comes first\?” · Ballots: 1 of 7 · This round was annulled: It was a test$/m);
+  assert.match(page, /^“Lunch\?” · Ballots: 5 of 7 · B \(5\)/m);
+  assert.equal(page.match(/^\| \d.*Shop/gm).length, 1, 'only the vote that counts has a chart');
+});
+
+test('the page says that a vote is open, and states its notices and its other rounds', async (t) => {
+  const day = await open(t, [priorities()]);
+  await day.vote('priorities', [{ points: { shop: 3 } }]);
+  assert.match(await day.page(), /^Still open: results are not final$/m);
+  assert.doesNotMatch(await day.page(), /Adopted|★|Closed/);
+
+  await day.act('void', { item: 'priorities', text: 'A test' });
+  await day.act('round', { item: 'priorities' });
+  await day.hold('priorities', CLEAR, 2);
+  await day.act('void', { item: 'priorities', option: 'school', text: 'Withdrawn' });
+  const page = await day.page();
+  assert.match(page, /Round 2 of 2/);
+  assert.match(page, /^“School” was annulled: Withdrawn$/m);
+  assert.match(page, /^Round 1 of 2 · Ballots: 1 of 7 · This round was annulled: A test/m);
+});
+
+test('a workshop with no vote or with several gets the full report', async (t) => {
+  const day = await open(t, [priorities(), poll('second')]),
+    assertFullReport = async () =>
+      assert.deepEqual(await day.file('report.html?layout=page'), await day.file('report.html'));
+  await assertFullReport();
+  await day.hold('priorities', CLEAR);
+  await day.hold('second', times(5, { choice: 'a' }));
+  await assertFullReport();
+});
