@@ -107,6 +107,14 @@ inEachEngine(
           'the projected check code',
         );
 
+        assert.deepEqual(
+          await desk.page.raw.locator('[data-part="file-language"]:visible').allTextContents(),
+          Array(3).fill(lang === 'ar' ? 'in Arabic' : 'in English'),
+        );
+        await clicksInSight(desk, 'download-pdf');
+        const printed = desk.page.raw.frameLocator('[data-part="printed-report"]');
+        assert.equal(await printed.locator('.one-page h1').textContent(), question);
+
         const lines = named(readCsv(String(await downloads(desk, 'download-votes-csv'))));
         assert.equal(lines.length, size * options.length);
         assert.deepEqual(

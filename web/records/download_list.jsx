@@ -1,15 +1,15 @@
 // The list of downloads that the console and the results page share.
 
 import { useState } from 'preact/hooks';
-import { languageName } from '../shared/language_choice.js';
+import { bestMatch, languageName, nameIn } from '../shared/language_choice.js';
 import { hasCheckCodes } from '../shared/purpose.js';
 import { isSealed } from '../shared/secrecy.js';
 import { itemsInOrder } from '../shared/store.js';
 import { downloadRows } from './download_rows.js';
-import { audienceOf, documentLanguages, programOf } from './downloads.js';
+import { audienceOf, hasLanguage, programOf } from './downloads.js';
 import { useDocumentLanguage } from './use_document_language.js';
 import { usePlanHistory } from './use_plan_history.js';
-import { offeredLanguages, wordingNote } from './wording_note.js';
+import { documentLanguage, offeredLanguages, wordingNote } from './wording_note.js';
 
 /** @typedef {import('./downloads.js').Format} Format */
 /** @typedef {import('./download_progress.js').Progress} Progress */
@@ -50,8 +50,8 @@ const Row = ({ i18n, name, formats = [], status, children }) => (
   </div>
 );
 
-/** @param {import('./download_rows.js').Row & {i18n: I18n, save: Save}} props */
-function FileRow({ i18n, name, formats, save }) {
+/** @param {import('./download_rows.js').Row & {i18n: I18n, lang: string, save: Save}} props `lang` is that of the files */
+function FileRow({ i18n, name, formats, lang, save }) {
   const [busy, setBusy] = useState(/** @type {Format[]} */ ([]));
   const [progress, setProgress] = useState(/** @type {Progress | null} */ (null));
   const [problem, setProblem] = useState('');
@@ -104,6 +104,11 @@ function FileRow({ i18n, name, formats, save }) {
           {labelOf(i18n, format)}
         </button>
       ))}
+      {formats.some(hasLanguage) && (
+        <span class="small" data-part="file-language">
+          {i18n.t('file_in_language', { language: nameIn(lang, i18n.lang) ?? lang })}
+        </span>
+      )}
     </Row>
   );
 }
@@ -125,8 +130,8 @@ export function DownloadList({ i18n, state, downloads, children }) {
   const [as_adopted, setAsAdopted] = useState(false);
   const [chosen_annex, setAnnex] = useState(/** @type {boolean | null} */ (null));
   const own = state.workshop?.languages ?? [],
-    languages = own.includes(chosen) ? offeredLanguages(own) : documentLanguages(state, i18n),
-    lang = languages.includes(chosen) ? chosen : languages[0],
+    languages = offeredLanguages(own),
+    lang = documentLanguage(own, chosen, i18n.lang),
     note = wordingNote(i18n, own, lang);
   const { main, more } = downloadRows(state),
     open = itemsInOrder(state).filter(({ status }) => status === 'open'),
@@ -143,7 +148,7 @@ export function DownloadList({ i18n, state, downloads, children }) {
       onHiddenTexts,
     });
   /** @param {import('./download_rows.js').Row} row */
-  const fileRow = (row) => <FileRow key={row.name} {...row} i18n={i18n} save={save} />;
+  const fileRow = (row) => <FileRow key={row.name} {...row} i18n={i18n} lang={lang} save={save} />;
   return (
     <div class="download-list">
       {open.length > 0 && (
@@ -168,6 +173,7 @@ export function DownloadList({ i18n, state, downloads, children }) {
       )}
       {note && <p class="small soft">{note}</p>}
       {main.map(fileRow)}
+      {!bestMatch([i18n.lang], languages) && <p class="small soft">{i18n.t('file_other_language')}</p>}
       {history && (
         <Option
           act="as-adopted"

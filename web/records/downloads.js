@@ -2,7 +2,7 @@
 // a file, byte for byte. While a round is open the file says so in its name.
 
 import { fileNameOf } from '../shared/file_name.js';
-import { LANGS } from '../shared/languages.js';
+import { bestMatch } from '../shared/language_choice.js';
 import { fileKeyOf, hasStrategy } from '../shared/purpose.js';
 import { saveFile } from '../shared/save_file.js';
 import { fetchWith } from '../shared/shown_key.js';
@@ -10,7 +10,7 @@ import { itemsInOrder } from '../shared/store.js';
 import { AUDIENCES } from './download_audiences.js';
 import { progressId, receive, watchPreparation } from './download_progress.js';
 import { printReport } from './print_report.js';
-import { offeredLanguages } from './wording_note.js';
+import { documentLanguage, offeredLanguages } from './wording_note.js';
 
 /** @typedef {'votes'|'votes-csv'|'jsonl'|'csv'|'xlsx'|'report'|'plan'|'minutes'|'slides'|'strategy-slides'|'pdf'|'archive'|'agenda'} Format */
 /** @typedef {(progress: import('./download_progress.js').Progress) => void} Report */
@@ -27,7 +27,7 @@ const FILES = {
   'strategy-slides': { address: (lang) => `strategy.pptx?lang=${lang}`, ending: 'pptx', name: 'plan' },
   minutes: { address: (lang) => `minutes.docx?lang=${lang}`, ending: 'docx' },
   slides: { address: (lang) => `slides.pptx?lang=${lang}`, ending: 'pptx' },
-  pdf: { address: (lang) => `report.html?lang=${lang}`, ending: 'pdf', name: 'report' },
+  pdf: { address: (lang) => `report.html?lang=${lang}&layout=page`, ending: 'pdf', name: 'report' },
   archive: { address: () => 'hand-over.zip', ending: 'zip' },
   agenda: { address: () => 'agenda.json', ending: 'json' },
 };
@@ -40,6 +40,9 @@ export function programOf(format) {
   const { ending } = FILES[format];
   return format === 'pdf' ? undefined : (PROGRAMS[ending] ?? ending.toUpperCase());
 }
+
+/** Whether the file is written in one language. @param {Format} format */
+export const hasLanguage = (format) => FILES[format].address('').includes('?lang=');
 
 /** Who the file may be passed on to. @param {Format} format */
 export const audienceOf = (format) => AUDIENCES[FILES[format].address('').split('?')[0]];
@@ -91,7 +94,7 @@ export function createDownloads({ code, key, i18n }) {
         as_adopted = false,
         is_approved = false,
         has_annex = true,
-        lang = documentLanguages(state, i18n)[0],
+        lang = documentLanguage(state.workshop?.languages ?? [], '', i18n.lang),
         onHiddenTexts,
       } = {},
     ) {
@@ -99,7 +102,7 @@ export function createDownloads({ code, key, i18n }) {
         omits_progress = as_adopted && ['report', 'pdf', 'plan', 'strategy-slides'].includes(format),
         omits_annex = !has_annex && ['report', 'pdf'].includes(format);
       const got = await request(
-        addressIn(lang) +
+        addressIn(ending === 'csv' ? csvLanguage(state.workshop?.languages ?? [], lang, i18n.lang) : lang) +
           (version ? `&version=${version}` : '') +
           (omits_progress ? '&as=adopted' : '') +
           (omits_annex ? '&annex=0' : ''),
@@ -113,7 +116,7 @@ export function createDownloads({ code, key, i18n }) {
         !!version && `v${version}`,
         omits_progress && i18n.t(is_approved ? 'file_name_adopted' : 'file_name_no_progress'),
         itemsInOrder(state).some(({ status }) => status === 'open') && i18n.t('file_name_open'),
-        new URLSearchParams(addressIn(lang).split('?')[1]).has('lang') && languageOf(state, lang),
+        hasLanguage(format) && lang,
       );
       if (format === 'pdf') await printReport(await got.text(), name);
       else saveFile(got, `${name}.${ending}`);
@@ -131,16 +134,12 @@ export function createDownloads({ code, key, i18n }) {
 }
 
 /**
- * The languages to choose from for a document, the default first. Where the page can be read in each of the workshop's languages,
- * documents follow the page.
- * @param {import('../shared/store.js').State} state @param {{lang: string}} i18n @returns {readonly string[]}
+ * A CSV file's separators follow the requested language. A reader whose language the workshop lacks requests it all the same,
+ * and gets the workshop's first language with the separators that their spreadsheet program expects.
+ * @param {readonly string[]} languages of the workshop @param {string} lang of the file @param {string} page_lang
  */
-export const documentLanguages = ({ workshop }, { lang }) =>
-  workshop?.languages.some((one) => !LANGS.includes(one)) ? offeredLanguages(workshop.languages) : [lang];
-
-/** A file is in the workshop's first language if it does not have the wanted one. @param {import('../shared/store.js').State} state @param {string} wanted */
-const languageOf = ({ workshop }, wanted) =>
-  offeredLanguages(workshop?.languages ?? []).find((lang) => lang === wanted) ?? workshop?.languages[0] ?? wanted;
+const csvLanguage = (languages, lang, page_lang) =>
+  lang === languages[0] && !bestMatch([page_lang], offeredLanguages(languages)) ? page_lang : lang;
 
 /** @param {string} text */
 function problemIn(text) {

@@ -11,6 +11,16 @@ export const offeredLanguages = (languages) =>
     : languages;
 
 /**
+ * The language of a download: the chosen one, else the page's, else the workshop's first.
+ * @param {readonly string[]} languages of the workshop @param {string} chosen '' until one is chosen @param {string} page_lang
+ * @returns {string}
+ */
+export const documentLanguage = (languages, chosen, page_lang) =>
+  offeredLanguages(languages).includes(chosen)
+    ? chosen
+    : (bestMatch([page_lang], languages) ?? languages[0] ?? page_lang);
+
+/**
  * @param {import('../shared/i18n.js').I18n} i18n @param {readonly string[]} languages of the workshop @param {string} lang of the document
  * @returns {string} whether the wording is in another language, and whether it is a machine translation; empty if neither
  */

@@ -2,8 +2,8 @@
 
 import { useLayoutEffect } from 'preact/hooks';
 import { useDocumentLanguage } from '../../records/use_document_language.js';
+import { documentLanguage } from '../../records/wording_note.js';
 import { useI18n } from '../components/context.js';
-import { defaultLanguage } from '../components/document_language.jsx';
 import { useRedraw } from '../components/hooks.js';
 import { Status } from '../components/text.jsx';
 import { createAdminApi } from '../start/admin_api.js';
@@ -22,7 +22,7 @@ export function PlanProvider({ store, access, as: Tag, children }) {
         <Status class="blank soft" text={register ? i18n.t('strategy_no_objectives') : store.failure()} />
       </Tag>
     );
-  const lang = defaultLanguage(register.languages, chosen, i18n.lang);
+  const lang = documentLanguage(register.languages, chosen, i18n.lang);
   /** @param {string} path @param {string} name */
   const download = (path, name) =>
     createAdminApi(i18n, access.keys.facilitator).download(
