@@ -3,6 +3,7 @@
 #include "server/core/decide.hpp"
 #include "server/core/input_limits.hpp"
 #include "server/core/refusal_text.hpp"
+#include "server/record/state/command_table.hpp"
 #include "server/record/state/idea_sorting.hpp"
 
 #include <sawt/log_format.hpp>
@@ -211,6 +212,12 @@ void room::take_deferred(std::int64_t now_ms) {
     }
 }
 
+namespace {
+
+bool has_effect(const applied& did, unsigned flag) { return did.done && properties_of(*did.done).has(flag); }
+
+}  // namespace
+
 void room::apply(const flight& what, const log::placed& place, std::int64_t now_ms) {
     const auto* done = std::get_if<act>(&place.what->what());
     const bool regroups = done != nullptr && done->what == deed::agenda;
@@ -223,21 +230,12 @@ void room::apply(const flight& what, const log::placed& place, std::int64_t now_
     secrets_.note_opening(did);
     if (done != nullptr && did.done) defer_sorting(*done, did);
     if (did.done || did.opened) last_act_ = place.at.number;
-    if (did.done == deed::open || did.done == deed::close) members_.forget_casters();
+    if (has_effect(did, command_flag::starts_or_ends_voting)) members_.forget_casters();
     if (did.done == deed::close) members_.forget_cut_off();
     if (did.done == deed::card_mode) members_.watch(true);
     if (regroups && did.done) members_.regroup(groups);
-    const bool ends_survey = did.done == deed::close && state_.plan().rules.self_paced;
     if (did.done == deed::reset) dismiss_voters();
-    if (ends_survey || did.done == deed::reset || did.done == deed::open || did.done == deed::lock ||
-        did.done == deed::agenda || did.done == deed::exclude || did.done == deed::limit)
-        counts_.cut_anew();
-    if (did.done == deed::add || did.done == deed::replace || did.done == deed::agenda || did.done == deed::reset)
-        for (const std::string& item : did.items) counts_.forget(item);
-    if (did.done == deed::cover || did.done == deed::uncover || did.done == deed::project)
-        for (const std::string& item : did.items) counts_.show_anew(item);
-    if (withdraws_papers && did.done) counts_.forget(done->item);
-    if (did.done == deed::update && is_by_tables(state_.find(done->item)->plan)) counts_.forget(done->item);
+    if (did.done) refresh_counts(*done, did, withdraws_papers);
 
     if (did.done || did.opened)
         welcomes_.after_act();
@@ -250,9 +248,7 @@ void room::apply(const flight& what, const log::placed& place, std::int64_t now_
     // The state is told to everyone before the one who caused it gets the receipt, so a page never has the receipt of a
     // change it has not seen.
     if (did.done || did.opened) broadcaster_.tell_change(place.what->what(), did, now_ms);
-    if (did.done == deed::lock || did.done == deed::unlock || did.done == deed::reset ||
-        state_.has_cards() != had_cards)
-        turn_lock(now_ms);
+    if (has_effect(did, command_flag::changes_admission) || state_.has_cards() != had_cards) turn_lock(now_ms);
     if (const auto* came = std::get_if<participant_joined>(&place.what->what());
         came != nullptr && state_.has_cards() && (came->card != 0 || did.refused))
         answer_claim(
@@ -271,6 +267,18 @@ void room::apply(const flight& what, const log::placed& place, std::int64_t now_
     for (const act& one : late) pending_.propose(log::keyed(one), {}, whole_minute(now_ms / 1000));
     if (secrets_.opens_by(what, place.at, did, now_ms)) return;
     members_.answer_all(what, did.refused ? place_or_refusal(*std::move(did.refused)) : place_or_refusal(place.at));
+}
+
+void room::refresh_counts(const act& command, const applied& did, bool withdraws_papers) {
+    const bool ends_survey = command.what == deed::close && state_.plan().rules.self_paced;
+    if (ends_survey || has_effect(did, command_flag::changes_group_merging)) counts_.cut_anew();
+    for (const std::string& item : did.items) {
+        if (has_effect(did, command_flag::replaces_items)) counts_.forget(item);
+        if (has_effect(did, command_flag::changes_hidden_content)) counts_.show_anew(item);
+    }
+    // These effects depend on the command's members or its vote, so the table cannot declare them.
+    const bool changes_groups = command.what == deed::update && is_by_tables(state_.find(command.item)->plan);
+    if (withdraws_papers || changes_groups) counts_.forget(command.item);
 }
 
 // A step on the board is not broadcast like other commands: publish_sorting tells the room of many steps at once.

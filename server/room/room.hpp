@@ -164,6 +164,7 @@ private:
     void apply(const flight& what, const log::placed& place, std::int64_t now_ms);
     entry_number standing_before(const event& what) const;
     void note_replaced(entry_number ballot, const applied& did, const later_ballot& by);
+    void refresh_counts(const act& command, const applied& did, bool withdraws_papers);
     void defer_sorting(const act& command, applied& did);
     void publish_sorting(std::int64_t now_ms);
     void close_ended(std::int64_t now_ms);

@@ -28,6 +28,18 @@ inline constexpr unsigned not_from_console = 1U << 5;
 // The holder of the assistant's link may send it.
 inline constexpr unsigned for_assistant = 1U << 10;
 
+// The next flags name what a room must refresh after the command.
+// It can change which small groups are merged, so results that were cached by group are out of date.
+inline constexpr unsigned changes_group_merging = 1U << 11;
+// An id that it touches may now belong to another vote, so every count under that id is dropped.
+inline constexpr unsigned replaces_items = 1U << 12;
+// It hides or shows written content, which must not wait for the next batch.
+inline constexpr unsigned changes_hidden_content = 1U << 13;
+// It starts or ends voting, so the record of who has just voted is dropped.
+inline constexpr unsigned starts_or_ends_voting = 1U << 14;
+// It can change who may join, so waiting clients are admitted or locked out.
+inline constexpr unsigned changes_admission = 1U << 15;
+
 }  // namespace command_flag
 
 struct command_properties {
