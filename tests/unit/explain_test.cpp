@@ -238,6 +238,21 @@ TEST_CASE("a majority is told as what it is") {
     CHECK(in(told("0.1").decided, "en").find("To pass") == std::string::npos);
 }
 
+TEST_CASE("with a required majority, the share and the margin are those of the verdict") {
+    const auto missed = ten_votes(R"({"method":"plurality","params":{"majority":"2/3"}})").explained();
+    CHECK(in(missed.margin, "en") == "“Laboratory” needed 7 votes, and received 5.");
+    const auto reached = ten_votes(R"({"method":"plurality","params":{"majority":"1/3"}})").explained();
+    CHECK(in(reached.margin, "en") ==
+        "“Laboratory” is 2 votes ahead of “Brand”. “Laboratory” needed 4 votes, and received 5.");
+    const auto second_seat = ten_votes(R"({"method":"plurality","params":{"majority":"1/3","seats":2}})").explained();
+    CHECK(in(second_seat.margin, "en") == "“Brand” needed 4 votes, and received 3.");
+    const auto of_members =
+        ten_votes(R"({"method":"plurality","params":{"majority":"1/3","majority_of":"members","eligible":20}})")
+            .explained();
+    CHECK(in(of_members.decided, "en").starts_with("“Laboratory” comes first with 5 votes. To pass"));
+    CHECK(in(of_members.margin, "en") == "“Laboratory” needed 7 votes, and received 5.");
+}
+
 TEST_CASE("the places that were won outlive the absence of any one group, or do not") {
     const char* three = R"({"method":"plurality","params":{"seats":3}})";
     CHECK(

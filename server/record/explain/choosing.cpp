@@ -50,8 +50,15 @@ sentence at_least_share(const rational& share) {
     return {say::at_least_fraction, {{"p", rational(numerator(share))}, {"q", rational(denominator(share))}}};
 }
 
-void tell_majority(const facts& f, telling& t) {
-    const majority_rule required = majority_in(f.what().params);
+// The option whose votes are measured against the majority: a motion's "in favour", or else the weakest winner.
+std::optional<std::uint32_t> option_needing_majority(const facts& f) {
+    const item& vote = f.what();
+    if (!vote.in_favour.empty() && !vote.is_implied_motion) return vote.option_ids.front() == vote.in_favour ? 0 : 1;
+    if (f.total().winners.empty()) return std::nullopt;
+    return f.total().winners.back();
+}
+
+void tell_majority(const facts& f, telling& t, const majority_rule& required) {
     if (!required.share) return;
     const rational total = majority_total(required.base, f.cast(), f.result().entitled.value_or(f.what().entitled));
     const sentence share = required.is_inclusive ? at_least_share(*required.share) : more_than(*required.share);
@@ -60,9 +67,16 @@ void tell_majority(const facts& f, telling& t) {
     const sentence rule = required.base == majority_base::cast ? sentence{say::majority_needed, {part}}
                                                                : sentence{of_people, {part, people}};
     t.how.push_back(rule);
-    // Coming first is not what decided a vote whose majority was missed.
-    const auto& winners = f.total().winners;
-    if (!winners.empty() && !required.passes(f.score(winners.front()).value_or(0), total)) t.decided.push_back(rule);
+    const auto option = option_needing_majority(f);
+    if (!option) return;
+    const rational votes = f.score(*option).value_or(0);
+    const bool passes = required.passes(votes, total);
+    // Coming first is not what decided a vote whose majority was missed, and a lead is not its margin.
+    if (!passes) t.decided.push_back(rule);
+    if (!passes || !f.what().in_favour.empty()) t.margin.clear();
+    t.margin.push_back({say::majority_margin,
+        {{"a", f.name(*option)}, {"needed", votes_needed(required, total, f.total(), f.what().weighting)},
+            {"x", votes}}});
 }
 
 void tell_approval_rule(const facts& f, telling& t) {
@@ -85,8 +99,10 @@ void tell_approval_rule(const facts& f, telling& t) {
 
 void tell_plurality(const facts& f, telling& t) {
     t.how.push_back({say::choose_one});
-    tell_sums(f, t, say::first_of, "vote");
-    tell_majority(f, t);
+    const majority_rule required = majority_in(f.what().params);
+    // A share of the votes cast would mislead where the majority is a share of those present or of all members.
+    tell_sums(f, t, required.base == majority_base::cast ? say::first_of : say::first_with, "vote");
+    tell_majority(f, t, required);
 }
 
 void tell_approval(const facts& f, telling& t) {

@@ -26,19 +26,6 @@ std::uint32_t seats_of(const item& vote) {
     return seats != params.end() && seats->is_number_unsigned() ? seats->get<std::uint32_t>() : 1;
 }
 
-// Votes come in steps: of one ballot, or of a fraction of one where groups weigh fractions. The least number of them
-// that is more than `above`, or that reaches it if that is enough.
-rational least_above(const rational& above, bool is_inclusive, const outcome& total, const group_weighting& weighting) {
-    boost::multiprecision::cpp_int parts = denominator(total.base);
-    for (const auto& score : total.scores)
-        if (score) parts = lcm(parts, denominator(*score));
-    if (weighting.how == group_weighting::mode::multiplier)
-        for (const auto& [group, weight] : weighting.weights) parts = lcm(parts, denominator(weight));
-    const rational steps = above * parts;
-    if (is_inclusive && steps > 0 && denominator(steps) == 1) return above;
-    return rational(numerator(steps) / denominator(steps) + 1, parts);
-}
-
 class judge {
 public:
     judge(const item& vote, const vote_round& round, const round_result& counted)
@@ -102,7 +89,7 @@ private:
 
     void state_majority() {
         const rational total = majority_total(majority_.base, cast_, entitled_);
-        says_.needed = least_above(majority_.limit(total), majority_.is_inclusive, total_, vote_.weighting);
+        says_.needed = votes_needed(majority_, total, total_, vote_.weighting);
         says_.of = total;
     }
 
