@@ -179,7 +179,7 @@ struct act {
     std::optional<bool> qr;  // show
     stage_look look;         // show
     std::optional<std::uint32_t> seconds;  // countdown
-    std::optional<std::string> then;       // countdown: close, warn
+    std::optional<std::string> then;       // countdown: close, warn; annul: repeat, replace
     std::optional<utc_seconds> ends;       // countdown, absent when taken away
     std::string body;                      // `what` as canonical JSON: of add, replace, amend, agenda and reset
     std::optional<std::string> after;      // add, move

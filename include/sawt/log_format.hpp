@@ -18,6 +18,7 @@
 //   8  the entry `limit`
 //      the entries `pile`, `paper` and `card_mode`
 //      `meeting` in agendas; the parameters `majority_rule` and `majority_of`
+//   9  `round` in `reveal` and `hide`; `then` in `void`; `mode` in `tiebreak`
 #pragma once
 
 #include <sawt/entry.hpp>
@@ -28,7 +29,7 @@
 namespace sawt {
 
 // The newest version that this library reads and writes.
-inline constexpr std::uint32_t log_format_max = 8;
+inline constexpr std::uint32_t log_format_max = 9;
 
 // The oldest version whose readers replay this event correctly.
 std::uint32_t log_format_for(const event& what);

@@ -205,6 +205,8 @@ struct vote_round {
     const paper_pile* pile(std::string_view id) const;
     bool has_unfinished_pile() const;
     bool is_spoiled(std::string_view ballot) const { return papers > 0 && ballot == spoiled_ballot; }
+
+    bool tie_break_adds_places = false;  // `tie_break` may name more options than there are places
 };
 
 // A wording that was changed when people had voted already: they had read the old one.
@@ -235,10 +237,16 @@ struct item_state {
     // `plan` has placeholders for texts that quote hidden content. This keeps them as logged; null if there are none.
     std::shared_ptr<const item> as_logged;
 
+    std::string replaces{};  // the id of the annulled vote whose place this one took; "" for none
+
     // The round whose verdict is that of the item: the one that was named, else the last closed one with counted
     // ballots; never a void one. Null until there is one. A round that was opened by mistake and got no ballot changes
     // nothing.
     const vote_round* standing() const;
+
+    // The round that the room is on: the latest while it is waiting, open or being decrypted. Afterwards it is the
+    // official round, or else the latest.
+    const vote_round& current() const;
 
     // Nobody sees how it stands: a secret vote's round that goes on, or whose ballots are not all opened.
     bool is_hidden(const vote_round& round) const {
@@ -319,6 +327,9 @@ public:
     applied apply(entry_number number, utc_seconds at, const keyed_event& what, const hash& leaf) {
         return apply(number, at, what.what(), what.once(), leaf);
     }
+
+    // The vote that took the place of this annulled one; null if there is none.
+    const item_state* replacement_of(std::string_view item) const;
 
     // This event will be asked about, or applied, in a moment.
     void expect(const keyed_event& what) const { answers_.expect(what.once()); }
@@ -475,11 +486,16 @@ private:
     attendance present_in(const item_state& of, const vote_round& round) const;
     void apply_update(const act& command, item_state& it);
     void apply_role(const act& command, item_state& it, applied& into);
+    void apply_reveal(const act& command, item_state& it);
+    void add_round(item_state& it);
+    void apply_vote_again(const act& command, const moment& at, item_state& it, applied& into);
+    void project_current_round(item_state& it);
     void update_runoffs(applied& into);
     std::set<std::string> restore_hidden_text();
     void replace_hidden_text(const act& command, std::set<std::string> restored, applied& into);
 
     std::optional<refusal> check_reset(const act& command) const;
+    std::optional<refusal> check_vote_again(const act& command, const item_state& it) const;
     std::optional<refusal> check_card_command(const act& command) const;
     std::optional<refusal> check_join_with_cards(const participant_joined& came) const;
     std::optional<refusal> check_hands_against_cards(const act& command, const vote_round& round) const;

@@ -194,7 +194,9 @@ decision decide(const workshop& state, const actor& who, const act_request& aske
         if (!done.then) done.then = "warn";
         if (done.seconds && *done.seconds > 0) done.ends = now + *done.seconds;
     }
-    if (done.what == deed::add) done.body = with_ids(state, done.body, "", random);
+    if (done.what == deed::annul && done.then != "replace") done.body.clear();
+    if (done.what == deed::add || (done.what == deed::annul && !done.body.empty()))
+        done.body = with_ids(state, done.body, "", random);
     if (done.what == deed::replace) done.body = with_ids(state, done.body, done.item, random);
     if (done.what == deed::reset) done.body = items_after_reset(state, random);
     if (auto why = done.what == deed::plan_register ? planning::check_register_on_arrival(done, now) : std::nullopt)

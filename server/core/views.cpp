@@ -235,9 +235,16 @@ json item_view(const visible_item& it) {
     view["status"] = to_text(now.status());
     view["round"] = now.number();
     view["revealed"] = now.is_revealed();
+    if (!it.replaces().empty()) view["replaces"] = it.replaces();
+    if (!it.replaced_by().empty()) view["replaced_by"] = it.replaced_by();
     json rounds = json::array();
     for (const visible_round& round : it.rounds()) {
         rounds.push_back(round_view(round));
+        const disclosure::round_description described = round.description();
+        if (described.is_current) view["current"] = described.number;
+        if (described.is_official) rounds.back()["official"] = true;
+        if (described.has_totals) rounds.back()["totals"] = true;
+        if (described.is_public) rounds.back()["public"] = true;
         if (const auto* hands = round.hands(); hands != nullptr && !hands->empty()) rounds.back()["hands"] = *hands;
         if (const auto merged = round.merged_ideas(); !merged.empty()) rounds.back()["stacks"] = merged;
         if (round.paper() != paper_mode::none) rounds.back()["paper"] = to_text(round.paper());
@@ -336,6 +343,7 @@ std::string tally_view(const visible_round& round, const result_finder& results,
     if (tally.since_freeze) view["since"] = *tally.since_freeze;
     if (tally.needs) view["needs"] = *tally.needs;
     if (!tally.result) return view.dump();
+    if (tally.compared_round) view["compare"] = *tally.compared_round;
     if (is_participant(round.reader())) return with_brief_result(view, *tally.result);
     if (!tally.result->tag.empty()) view["whole"] = tally.result->tag;
     return to == extent::message ? within_bounds(std::move(view), *tally.result) : with_result(view, *tally.result);

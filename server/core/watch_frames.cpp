@@ -24,8 +24,10 @@ std::optional<visible_item> watched_item(const visible_workshop& of, const std::
 // Only the language and the theme follow the projector.
 json fixed_stage(const visible_workshop& of, const std::string& fixed) {
     const json projected = stage_view_of(of);
-    const bool is_known = of.find(fixed).has_value();
-    json stage{{"view", is_known ? "item" : "join"}, {"item", is_known ? json(fixed) : json()}, {"round", nullptr},
+    const auto item = of.find(fixed);
+    const bool is_known = item.has_value();
+    const json round = is_known && item->is_vote() ? json(item->current_round().number()) : json();
+    json stage{{"view", is_known ? "item" : "join"}, {"item", is_known ? json(fixed) : json()}, {"round", round},
         {"qr", false}, {"frozen", projected["frozen"] == true && projected["item"] == fixed}};
     for (const char* member : {"lang", "theme"})
         if (projected.contains(member)) stage[member] = projected[member];

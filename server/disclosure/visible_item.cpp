@@ -63,7 +63,8 @@ previous_ranks visible_item::previous() const {
     const previous_ranking& last = state_->plan().previous;
     previous_ranks found{last.date, {}};
     if (last.empty() || is_participant(who_) || who_ == audience::everyone) return found;
-    if (id() != last.item && (state_->find(last.item) != nullptr || !sets_priorities(item_->plan))) return found;
+    const bool is_asked_elsewhere = state_->find(last.item) != nullptr && state_->replacement_of(last.item) == nullptr;
+    if (id() != last.item && (is_asked_elsewhere || !sets_priorities(item_->plan))) return found;
     for (const option& one : item_->plan.options)
         for (const previous_ranking::line& line : last.lines)
             if (share_a_wording(one.text, line.text)) found.by_option.emplace(one.id, line.rank);
@@ -73,7 +74,7 @@ previous_ranks visible_item::previous() const {
 std::vector<visible_reasons> visible_item::reasons() const {
     constexpr std::size_t on_phones = 3, on_projector = 12;
     const vote_round* projected = is_on_projector() ? item_->round(state_->stage().round) : nullptr;
-    const vote_round& round = projected != nullptr ? *projected : item_->now();
+    const vote_round& round = projected != nullptr ? *projected : item_->current();
     std::vector<option_reasons> all;
     if (asks_for_reasons(item_->plan))
         all = round.revealed && !is_staff(who_) ? reasons_in(*state_, *item_, round)
@@ -136,11 +137,13 @@ std::vector<visible_round> visible_item::current_rounds() const {
 
 std::optional<visible_round> visible_item::history_round() const {
     if (!is_vote() || item_->now().status != item_status::closed) return std::nullopt;
-    if (const auto official = official_round(); official && official->shows_results()) return official;
-    std::optional<visible_round> newest;
-    for (const visible_round& one : current_rounds())
-        if (one.shows_results()) newest = one;
-    return newest;
+    const visible_round current = current_round();
+    return current.shows_results() ? std::optional(current) : std::nullopt;
+}
+
+std::string_view visible_item::replaced_by() const {
+    const item_state* replacement = state_->replacement_of(id());
+    return replacement == nullptr ? std::string_view() : replacement->plan.id;
 }
 
 vote_settings visible_item::settings() const {

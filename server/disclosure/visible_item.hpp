@@ -95,10 +95,15 @@ public:
     // The rounds whose tallies a new client gets: all for staff, else those that pages show or compare with.
     std::vector<visible_round> current_rounds() const;
 
-    // Of a closed vote: the official round if its result may be seen, else the newest current round whose result may.
+    // The current round of a closed vote, if its result may be seen.
     std::optional<visible_round> history_round() const;
 
-    // These three require is_vote().
+    // The ids of the annulled vote whose place this one took, and of the vote that took this one's; "" for none.
+    std::string_view replaces() const { return item_->replaces; }
+    std::string_view replaced_by() const;
+
+    // These require is_vote().
+    visible_round current_round() const { return {*state_, *item_, item_->current(), who_}; }
     visible_round last_round() const { return {*state_, *item_, item_->now(), who_}; }
     vote_settings settings() const;
     std::vector<visible_option> options() const;

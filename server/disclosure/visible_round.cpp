@@ -19,16 +19,13 @@ bool sees_batches(const workshop& state, const item& vote, audience who) {
     return batch_size(state, vote) > 1 && !vote.options.empty() && !is_by_tables(vote);
 }
 
-// The projector shows the official round in place of a closed one without ballots, and no result during a survey.
+// The projector shows no result during a survey.
 bool is_projected(const workshop& state, const item_state& it, const vote_round& round) {
     const stage_state& stage = state.stage();
     if (stage.item != it.plan.id || (stage.view != stage_view::item && stage.view != stage_view::groups)) return false;
     const auto is_open = [](const auto& one) { return !one->rounds.empty() && one->now().status == item_status::open; };
     if (state.plan().rules.self_paced && std::any_of(state.items().begin(), state.items().end(), is_open)) return false;
-    const vote_round& last = it.now();
-    const bool is_replaced = stage.round == last.number && last.status == item_status::closed && last.revealed &&
-        last.ballots_told() == 0 && it.standing() != nullptr;
-    return is_replaced ? &round == it.standing() : stage.round == round.number;
+    return stage.round == round.number;
 }
 
 projected_details details_on_projector(const workshop& state, const item_state& it, const vote_round& round) {
@@ -124,6 +121,9 @@ visible_tally visible_round::tally(const result_finder& results) const {
         if (const auto next = results(*item_, *round_, picture::next_step); next && next->ballots > cast)
             tally.needs = next->ballots - cast;
     if (shown == nullptr) return tally;
+    if (const vote_round* earlier = comparable_round(*item_, *round_, shown->ballots);
+        earlier != nullptr && !is_participant(who_) && sees_results(who_, *item_, *earlier))
+        tally.compared_round = earlier->number;
     const auto details = is_participant(who_) ? details_on_projector(*state_, *item_, *round_) : projected_details{};
     const bool with_groups = who_ != audience::watcher || are_groups_public(*state_, item_->plan, *round_) ||
         details_on_projector(*state_, *item_, *round_).groups;

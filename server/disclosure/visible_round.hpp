@@ -2,6 +2,7 @@
 #pragma once
 
 #include "server/disclosure/audience.hpp"
+#include "server/disclosure/round_description.hpp"
 #include "server/disclosure/shown_result.hpp"
 
 #include <sawt/workshop.hpp>
@@ -50,6 +51,7 @@ struct visible_tally {
     std::optional<std::uint64_t> since_freeze;  // ballots that the result does not include
     std::optional<std::uint64_t> needs;         // more ballots until the next batch is shown
     std::optional<visible_result> result;
+    std::optional<round_number> compared_round{};  // the earlier round that may be drawn beside the result
 };
 
 // The working groups' own words and all edits, hidden text included.
@@ -74,6 +76,7 @@ public:
     // The ids of the working groups' projects that the room has voted on, such as "3-1", each with the group's own id.
     std::map<std::string, std::uint64_t> projects_voted_on() const;
     round_summary summary() const;
+    round_description description() const { return describe_round(*item_, *round_); }
 
     bool shows_results() const;
     visible_tally tally(const result_finder& results) const;

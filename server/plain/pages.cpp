@@ -21,6 +21,15 @@ std::string code_card(std::string_view kind, const std::string& label, const std
             element("b", {{"class", "code"}, {"dir", "ltr"}, {"data-code", kind}}, escaped(code)));
 }
 
+// Null for an item that is no vote.
+const json& current_round(const json& vote) {
+    static const json none;
+    const json& rounds = at(vote, "rounds");
+    const auto is_current = [&](const json& round) { return at(round, "round") == at(vote, "current"); };
+    const auto found = std::find_if(rounds.begin(), rounds.end(), is_current);
+    return found == rounds.end() ? none : *found;
+}
+
 // The ballot of `mine`. A table's sheets are as the facilitator corrected them, without what is hidden or annulled.
 json as_edited(const json& vote, const json& mine) {
     json ballot = at(mine, "ballot");
@@ -282,7 +291,7 @@ std::string pages::heading(const json& vote) const {
     std::string status;
     if (vote.contains("status") && !(is_survey() && is_open(vote)))
         status = say_(verb(vote, is_open(vote) ? words::open : is_closed(vote) ? words::closed : words::soon));
-    if (whole_at(vote, "round") > 1) status += " · " + say_.counted(words::round, whole_at(vote, "round"));
+    if (whole_at(vote, "round") > 1) status += " · " + say_.counted(words::round, whole_at(vote, "current"));
     return paragraph(is_open(vote) ? "pill open" : "pill", status) + element("h1", {}, say_.text(at(vote, "title"))) +
         paragraph("soft note", with_links(say_.text(at(vote, "note")))) +
         (vote.contains("image")
@@ -292,14 +301,23 @@ std::string pages::heading(const json& vote) const {
 }
 
 std::string pages::fate(const json& vote, const json& mine) const {
-    const std::string check = code_card("check", say_(words::check), text_at(vote, "check"));
+    const json& current = current_round(vote);
+    const std::string check = code_card("check", say_(words::check), text_at(current, "check"));
+    const std::string round = text_at(vote, "id") + "/" + at(current, "round").dump();
+    const json &ballot = at(mine, "ballot"), &left_out = at(you(), "left_out");
+    // A later round came to nothing, so `mine` is not about the result that counts.
+    if (at(current, "round") != at(vote, "round")) {
+        const bool is_left_out = std::count(left_out.begin(), left_out.end(), json(round)) > 0;
+        if (is_left_out) return paragraph("refused", say_(words::fate_left_out)) + check;
+        const bool has_voted = at(you(), "entries").contains(round);
+        return paragraph(has_voted ? "counted" : "soft", said(vote, has_voted ? words::counted : words::closed_none)) +
+            check;
+    }
     if (mine.is_null()) return paragraph("soft", is_closed(vote) ? said(vote, words::closed_none) : "") + check;
-    const json &ballot = at(mine, "ballot"), &left_out = at(you(), "left_out"), &rounds = at(vote, "rounds");
-    const json round = text_at(vote, "id") + "/" + at(vote, "round").dump();
     std::string html;
-    if (!rounds.empty() && rounds.back().contains("void"))
+    if (current.contains("void"))
         html = paragraph("refused", say_(words::fate_void));
-    else if (std::count(left_out.begin(), left_out.end(), round) > 0)
+    else if (std::count(left_out.begin(), left_out.end(), json(round)) > 0)
         html = paragraph("refused", say_(words::fate_left_out));
     else
         html = paragraph("counted", said(vote, ballot == json::object() ? words::counted_abstain : words::counted));

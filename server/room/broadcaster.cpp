@@ -43,13 +43,7 @@ void broadcaster::tell_change(const event& what, const applied& did, std::int64_
         }
     const stage_state& stage = state_.stage();
     const item_state* on = state_.find(stage.item);
-    if (const vote_round* shown = on == nullptr ? nullptr : on->round(stage.round)) {
-        tell_tally(stage.item, stage.round, true);
-        // The projector shows the official round in place of one without ballots.
-        if (const vote_round* stands = on->standing();
-            stands != nullptr && stands != shown && shown->ballots_told() == 0)
-            tell_tally(stage.item, stands->number, true);
-    }
+    if (on != nullptr && on->round(stage.round) != nullptr) tell_tally(stage.item, stage.round, true);
     tell_plan();
     rooms_told_[static_cast<std::size_t>(role::voter)].next_ms = 0;  // it may be about another vote now
     room_moved_ = true;
@@ -59,6 +53,8 @@ void broadcaster::tell_change(const event& what, const applied& did, std::int64_
         moved_.emplace(last->item, last->round);
     if (did.done && properties_of(*did.done).has(command_flag::resends_tally) && done->round)
         moved_.emplace(done->item, *done->round);
+    if (did.done == deed::annul && done->then == "replace")
+        for (const vote_round& round : state_.find(done->item)->rounds) moved_.emplace(done->item, round.number);
     if (did.runoff_changed) moved_.emplace(did.runoff_changed->item, did.runoff_changed->round);
 }
 

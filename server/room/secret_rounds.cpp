@@ -9,6 +9,12 @@ namespace {
 constexpr std::size_t opened_at_once = 2000;  // chosen: on the disk in some milliseconds, beside what else comes
 constexpr std::int64_t try_again_ms = 1000;
 
+// The command that closed it may have added a waiting round after it.
+const vote_round& last_closed_round(const item_state& it) {
+    const bool has_next = it.now().status == item_status::waiting && it.rounds.size() > 1;
+    return has_next ? it.rounds[it.rounds.size() - 2] : it.now();
+}
+
 }  // namespace
 
 void secret_rounds::take_keys(std::map<core::round_id, core::sealing_key> stored) {
@@ -125,7 +131,8 @@ void secret_rounds::note_opening(const applied& did) {
         });
     if (did.done != deed::close && did.done != deed::annul) return;
     const item_state& it = *state_.find(did.items.front());
-    if (it.now().is_opening()) openings_.try_emplace({it.plan.id, it.now().number});
+    if (const vote_round& closed = last_closed_round(it); closed.is_opening())
+        openings_.try_emplace({it.plan.id, closed.number});
 }
 
 // Whether the answer waits: who closes a secret vote is told so when it has its result.
@@ -133,7 +140,7 @@ bool secret_rounds::opens_by(const flight& what, const log::place& at, const app
     if (const auto* one = std::get_if<ballot_opened>(&what.what->what())) has_landed(*one, now_ms);
     if (did.done != deed::close && did.done != deed::annul) return false;
     const item_state& it = *state_.find(did.items.front());
-    const auto opened = openings_.find({it.plan.id, it.now().number});
+    const auto opened = openings_.find({it.plan.id, last_closed_round(it).number});
     const bool waits = opened != openings_.end() && !opened->second.closed_by;
     if (waits) opened->second.closed_by.emplace(what, at);
     open_more(now_ms);

@@ -122,7 +122,7 @@ function voteOf(book, item) {
       void: one.void,
       void_options: Object.fromEntries(one.void_options),
       ballots: ballotsOf(one),
-      notices: noticesOf(book.context, item, one),
+      notices: noticesOf(book, item, one),
     })),
   };
 }

@@ -42,7 +42,7 @@ export function act(book, context, entry, code) {
   if (entry.type === 'add') return add(book, context, entry);
   if (entry.type === 'agenda') return change(book, context, entry.what);
   if (entry.type === 'reset') return reset(book, context, entry.what);
-  if (entry.type === 'reveal' || entry.type === 'hide') return reveal(book.items.get(entry.item), entry.type);
+  if (entry.type === 'reveal' || entry.type === 'hide') return reveal(book.items.get(entry.item), entry);
   if (NOT_COUNTED.includes(entry.type)) return null;
   if (entry.type === 'lock' || entry.type === 'unlock') return turnLock(context, entry);
   if (entry.type === 'archive' || entry.type === 'unarchive') return archive(book, context, entry.type === 'archive');
@@ -67,6 +67,10 @@ export function act(book, context, entry, code) {
         one.has_other_winners = new Set([...one.earlier_winners, winnersByCount(item, one)]).size > 1;
       if (one.sealed) prepareOpening(one, item.params.reasons ? 1 : context.limit);
     };
+  const votes_again = entry.type === 'void' && entry.then !== undefined,
+    revives = votes_again || entry.type === 'round' || (entry.type === 'restore' && entry.option === undefined);
+  if (revives && [...book.items.values()].some(({ replaces }) => replaces === item.id)) return 'bad-act';
+  if (votes_again) return item.kind === 'vote' ? voteAgain(book, context, item, entry, close) : 'not-a-vote';
   switch (entry.type) {
     case 'open':
       if (item.kind !== 'vote') return 'not-a-vote';
@@ -95,6 +99,7 @@ export function act(book, context, entry, code) {
       delete round.attendance;
       delete round.non_voters;
       delete round.tie_break;
+      delete round.adds_places;
       if (round.limits) applyLimits(item, round, undefined);
       return null;
     case 'close':
@@ -174,12 +179,12 @@ function archive(book, context, archived) {
   return null;
 }
 
-/** It matters only to a runoff. @param {Item | undefined} item @param {'reveal' | 'hide'} type */
-function reveal(item, type) {
-  const round = item?.rounds[item.rounds.length - 1];
+/** It matters only to a runoff. @param {Item | undefined} item @param {{type: 'reveal' | 'hide', round?: number}} entry */
+function reveal(item, { type, round: number }) {
+  const round = item?.rounds[(number ?? item.rounds.length) - 1];
   if (!item || !round || round.status === 'waiting') return null;
   if (type === 'reveal' && isHidden(item, round)) return 'bad-act';
-  const is_empty = round.status === 'closed' && votersOf(round).size + round.hands.size === 0;
+  const is_empty = number === undefined && round.status === 'closed' && votersOf(round).size + round.hands.size === 0;
   for (const one of [round, is_empty && officialRound(item)]) if (one) one.is_revealed = type === 'reveal';
   return null;
 }
@@ -225,6 +230,52 @@ function annul(item, entry, close) {
   return null;
 }
 
+/**
+ * A `void` with `then` annuls a result, and adds the next round or the vote that takes this one's place.
+ * @param {Recount} book @param {Context} context @param {Item} item @param {any} entry @param {(round: Round) => void} close
+ */
+function voteAgain(book, context, item, { then, round: number, option, text, what }, close) {
+  const latest = item.rounds[item.rounds.length - 1];
+  if (!['repeat', 'replace'].includes(then) || option !== undefined) return 'bad-act';
+  if (number !== undefined && number !== latest.round) return 'wrong-round';
+  if (!text || item.has_progress) return 'bad-act';
+  const annulled = then === 'repeat' ? [latest] : [...item.rounds];
+  if (annulled[0].status === 'waiting') return 'not-open';
+  if (then === 'replace') {
+    if (what?.kind !== 'vote' || sourcesOf(what).includes(item.id) || what.runoff_of?.item === item.id)
+      return 'bad-act';
+    const problem = add(book, context, { what, after: item.id });
+    if (problem) return problem;
+    for (const other of book.items.values()) {
+      if (other.id === what.id) other.replaces = item.id;
+      else if (other !== item && !other.runoff_of) other.links = relinked(other.links, item.id, what.id);
+    }
+  }
+  close(latest);
+  for (const round of annulled) round.void ??= text;
+  if (then === 'replace') return null;
+  item.rounds.push(fresh(latest.round + 1));
+  followMeeting(book, context, item);
+  return null;
+}
+
+/** The ids of the votes that supply an item's options. @param {Item['links']} links */
+const sourcesOf = ({ carries, options = [] }) => [
+  carries,
+  ...options.flatMap(({ from = [] }) => from.map(({ item }) => item)),
+];
+
+/** @param {Item['links']} links @param {string} old_id @param {string} new_id @returns {Item['links']} */
+function relinked(links, old_id, new_id) {
+  const { carries, based_on, options } = links,
+    was_made_from_it = based_on ? based_on.item === old_id : sourcesOf({ options }).includes(old_id);
+  return {
+    options,
+    carries: carries === old_id ? new_id : carries,
+    based_on: was_made_from_it ? { item: new_id } : based_on,
+  };
+}
+
 /** A round stands whose result is that of the item: the one that was named, else the last; never one that came to nothing. @param {Item} item @returns {Round | undefined} */
 export function officialRound(item) {
   const may = item.rounds.filter(
@@ -250,19 +301,22 @@ function stand(item, entry) {
 
 /**
  * The facilitator chooses between tied options, or withdraws that choice.
- * @param {Item} item @param {{round?: number, options?: string[]}} entry
+ * @param {Item} item @param {{round?: number, options?: string[], mode?: string}} entry
  */
-function breakTie(item, { round: number = item.rounds.length, options = [] }) {
+function breakTie(item, { round: number = item.rounds.length, options = [], mode }) {
   const round = item.rounds[number - 1];
   if (round?.status !== 'closed' || isOpening(round) || item.runoff_of) return 'bad-act';
   if (options.length === 0 && !round.tie_break?.length) return 'bad-act';
   if (options.length > 0) {
     const { is, open = [], places = 0, tie_break } = decisionOf(item, round, countRound(item, round)),
       tied = tie_break?.among ?? (is === 'tied' && item.options.length > 0 ? open : []);
-    if (new Set(options).size < options.length || options.length > (tie_break?.places ?? places)) return 'bad-act';
+    if (mode !== undefined && (mode !== 'add-places' || item.role === 'election')) return 'bad-act';
+    if (new Set(options).size < options.length) return 'bad-act';
+    if (mode === undefined && options.length > (tie_break?.places ?? places)) return 'bad-act';
     if (options.some((id) => !tied.includes(id) || round.void_options.has(id))) return 'bad-act';
   }
   round.tie_break = options;
+  round.adds_places = mode !== undefined;
   return null;
 }
 
@@ -285,6 +339,7 @@ function replace(book, context, old, what) {
   const item = followMeeting(book, context, made(what, context.weights));
   if (item.id !== old.id || unsettles(book, item)) return 'bad-act';
   if (!hasSources(book, what)) return 'bad-agenda';
+  item.replaces = old.replaces;
   book.items.set(old.id, item);
   return null;
 }

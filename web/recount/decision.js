@@ -92,10 +92,11 @@ function decideSelection(item, round, result) {
   open = open.filter(qualifies);
 
   const free = () => places + adopted.filter(isVoid).length;
-  /** @param {string[]} ids @returns {Decision['tie_break']} nothing unless they are tied, and there are places for them */
-  function choose(ids) {
+  /** @param {string[]} ids @returns {Decision['tie_break']} nothing unless they are tied, and there are places for them or may be added */
+  function choose(ids, adds_places = false) {
     const choice = { options: open.filter((id) => ids.includes(id)), among: open, places: free() };
-    if (choice.options.length < ids.length || ids.length > choice.places) return undefined;
+    if (choice.options.length < ids.length || (ids.length > choice.places && !adds_places)) return undefined;
+    places += Math.max(0, ids.length - choice.places);
     for (; places < ids.length; places++) adopted.splice(adopted.findIndex(isVoid), 1);
     adopted = [...adopted, ...choice.options];
     places -= ids.length;
@@ -110,7 +111,7 @@ function decideSelection(item, round, result) {
     decision.runoffs = [...(decision.runoffs ?? []), { item: runoff.item, ...choice }];
     if (runoff.tied.length > free()) open = open.filter((id) => runoff.tied.includes(id));
   }
-  const tie_break = round.tie_break?.length ? choose(round.tie_break) : undefined;
+  const tie_break = round.tie_break?.length ? choose(round.tie_break, round.adds_places) : undefined;
   if (tie_break) decision.tie_break = tie_break;
 
   open = open.filter((id) => !isVoid(id));

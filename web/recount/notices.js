@@ -10,6 +10,7 @@ import { replacementsIn } from './wordings.js';
 
 /** @typedef {import('./replay.js').Context} Context */
 /** @typedef {import('./replay.js').Item} Item */
+/** @typedef {import('./replay.js').Recount} Recount */
 /** @typedef {import('./replay.js').Round} Round */
 /** @typedef {{kind: string, message: Record<string, unknown>, details?: boolean, option?: string}} Notice */
 
@@ -62,12 +63,25 @@ function* wordingNotices(context, item, round) {
   else if (kinds.has('earlier-translation')) yield notice('retranslated');
 }
 
-/** @param {Context} context @param {Item} item @param {Round} round @returns {Generator<Notice>} */
-function* allNotices(context, item, round) {
+/** The annulled results that were set aside for this round's. @param {Recount} book @param {Item} item @param {Round} round @returns {Generator<Notice>} */
+function* discardedResultNotices({ items }, item, round) {
+  if (round.void !== undefined || (round.round < item.rounds.length && round !== officialRound(item))) return;
+  /** @param {Item} vote */
+  const discardedIn = ({ rounds }) => rounds.filter((one) => one.void !== undefined && keptBallots(one) > 0);
+  for (let old = items.get(item.replaces ?? ''); old; old = items.get(old.replaces ?? ''))
+    for (const one of discardedIn(old)) yield notice('replaced-vote', { why: { text: one.void }, n: ballotsOf(one) });
+  for (const one of discardedIn(item))
+    yield notice('annulled-other-round', { a: one.round, why: { text: one.void }, n: ballotsOf(one) });
+}
+
+/** @param {Recount} book @param {Item} item @param {Round} round @returns {Generator<Notice>} */
+function* allNotices(book, item, round) {
+  const { context } = book;
   if (round.void !== undefined) yield notice('annulled-round', { why: { text: round.void } });
   for (const { id, text } of item.options)
     if (round.void_options.has(id))
       yield notice('annulled-option', { a: { text }, b: { text: round.void_options.get(id) } }, id);
+  yield* discardedResultNotices(book, item, round);
   if (round.status === 'waiting') return;
   const is_closed = round.status === 'closed',
     official = is_closed && item.rounds.length > 1 && officialRound(item);
@@ -83,6 +97,6 @@ function* allNotices(context, item, round) {
   if (round.earlier_winners) yield notice(is_closed && round.has_other_winners ? 'reopening-decided' : 'reopened');
 }
 
-/** Details come last. @param {Context} context @param {Item} item @param {Round} round @returns {Notice[]} */
-export const noticesOf = (context, item, round) =>
-  [...allNotices(context, item, round)].sort((a, b) => Number(!!a.details) - Number(!!b.details));
+/** Details come last. @param {Recount} book @param {Item} item @param {Round} round @returns {Notice[]} */
+export const noticesOf = (book, item, round) =>
+  [...allNotices(book, item, round)].sort((a, b) => Number(!!a.details) - Number(!!b.details));

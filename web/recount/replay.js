@@ -45,6 +45,7 @@ const NAME_BYTES_MAX = 320;
  * @property {T} [void] why the round does not stand; it is counted all the same
  * @property {Map<string, T>} void_options why single options of it do not
  * @property {string[]} [tie_break] the tied options that the facilitator chose
+ * @property {boolean} [adds_places] the tie-break may name more options than there are places
  * @property {boolean} [is_revealed]
  * @property {boolean} [is_announced] of a runoff: revealed since it last closed
  * @property {import('./runoffs.js').Runoff[]} [runoffs] the announced ones that were held on this round
@@ -69,6 +70,7 @@ const NAME_BYTES_MAX = 320;
  * @typedef {object} Item
  * @property {string} id
  * @property {Record<string, any>} agenda the item as it was added
+ * @property {string} [replaces] the id of the annulled vote whose place it took
  * @property {import('./hidden_text.js').Links} links where its options come from now
  * @property {string} kind
  * @property {T} title

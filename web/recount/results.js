@@ -96,7 +96,7 @@ export function describeRound(book, item, round) {
     refused: round.refused,
     voters: present.all,
     basis: turnoutBasis(book.context, item, round),
-    notices: noticesOf(book.context, item, round),
+    notices: noticesOf(book, item, round),
     ...(isHidden(item, round) ? {} : describeResult(book, item, round, present.groups)),
   };
 }

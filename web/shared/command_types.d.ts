@@ -5,8 +5,8 @@
 interface CommandMembers {
   open: 'item' | 'round';
   close: 'item' | 'round';
-  reveal: 'item';
-  hide: 'item';
+  reveal: 'item' | 'round';
+  hide: 'item' | 'round';
   show: 'item' | 'view' | 'round' | 'option' | 'qr' | 'page' | 'face' | 'order' | 'lang' | 'theme' | 'corner' | 'question';
   freeze: never;
   thaw: never;
@@ -16,7 +16,7 @@ interface CommandMembers {
   replace: 'item' | 'what';
   amend: 'item' | 'option' | 'text' | 'what' | 'changes_meaning';
   remove: 'item';
-  void: 'item' | 'round' | 'option' | 'text';
+  void: 'item' | 'round' | 'option' | 'text' | 'then' | 'what';
   restore: 'item' | 'round' | 'option';
   stands: 'item' | 'round';
   agenda: 'what';
@@ -38,7 +38,7 @@ interface CommandMembers {
   cards: 'count' | 'group';
   reissue: 'card';
   revoke: 'card';
-  tiebreak: 'item' | 'round' | 'options';
+  tiebreak: 'item' | 'round' | 'options' | 'mode';
   chart: 'item' | 'chart';
   reset: never;
   update: 'item' | 'what';

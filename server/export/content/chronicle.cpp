@@ -40,7 +40,8 @@ void chronicle::note_history(std::optional<result_event> event, const applied& d
 }
 
 void chronicle::note_images(const applied& did) {
-    const bool is_whole_agenda = fates_.size() == 1 || did.done == deed::agenda;
+    const bool is_whole_agenda =
+        fates_.size() == 1 || did.done == deed::agenda || (did.done == deed::annul && did.items.size() > 1);
     if (!is_whole_agenda && did.done != deed::add && did.done != deed::replace && did.done != deed::update) return;
     const auto note = [this](const picture_ref& image) { images_.insert({image.full, image.small}); };
     for (const picture_ref& logo : state_.plan().look.logos) note(logo);

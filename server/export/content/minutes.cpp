@@ -1,5 +1,6 @@
 #include "server/export/content/minutes.hpp"
 
+#include "server/disclosure/round_description.hpp"
 #include "server/disclosure/rules.hpp"
 #include "server/disclosure/sensitive_sums.hpp"
 #include "server/disclosure/shown_result.hpp"
@@ -69,14 +70,6 @@ refusals refused_in(const chronicle& of, const item& vote, const vote_round& rou
     return all;
 }
 
-// Which round tells of the vote: the one that stands, else the last with ballots, which is open or void, else the last.
-round_number speaking_round(const item_state& it) {
-    if (const vote_round* stands = it.standing()) return stands->number;
-    for (auto round = it.rounds.rbegin(); round != it.rounds.rend(); ++round)
-        if (round->status == item_status::open || round->has_ballots()) return round->number;
-    return it.now().number;
-}
-
 decision decision_of(const chronicle& of, const item_state& it, const vote_round& round, disclosure::audience reader) {
     round_result counted = shown_content(it.plan, round, of.state().count(it, round));
     if (!disclosure::is_staff(reader)) counted = disclosure::without_sensitive_sums(it.plan, std::move(counted));
@@ -88,7 +81,7 @@ decision decision_of(const chronicle& of, const item_state& it, const vote_round
     told.round = round.number;
     told.rounds = static_cast<round_number>(it.rounds.size());
     told.stands = it.standing() == &round;
-    told.speaks = speaking_round(it) == round.number;
+    told.speaks = &disclosure::reported_round(it) == &round;
     told.status = round.status;
     told.revealed = round.revealed;
     told.is_announced = round.is_announced;
@@ -124,6 +117,7 @@ decision decision_of(const chronicle& of, const item_state& it, const vote_round
     told.why = explain(of.state().plan(), it.plan, merged);
     if (asks_for_reasons(it.plan)) told.reasons = reasons_in(of.state(), it, round);
     told.is_in_survey = of.state().plan().rules.self_paced;
+    told.is_replaced = of.state().replacement_of(it.plan.id) != nullptr;
     told.is_annulled = !round.annulled.empty();
     for (const auto& [option, reason] : round.annulled_options) told.struck_options.insert(option);
     return told;

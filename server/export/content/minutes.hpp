@@ -88,6 +88,7 @@ struct decision {
     std::set<std::string, std::less<>> struck_options;  // the ids of annulled options
     std::vector<option_reasons> reasons;                // of a request for reasons
     bool is_in_survey = false;
+    bool is_replaced = false;  // it is annulled, and another vote took its place
 
     bool is_void() const { return is_annulled; }
     bool is_void(std::string_view option) const { return struck_options.contains(option); }

@@ -36,6 +36,7 @@ const decision* single_vote(const minutes& told) {
     const auto drop_unless_all = [&](const auto& is_minor) {
         if (!std::ranges::all_of(votes, is_minor)) std::erase_if(votes, is_minor);
     };
+    drop_unless_all([](const decision* one) { return one->is_replaced; });
     drop_unless_all([](const decision* one) { return one->role == item_role::aside; });
     drop_unless_all([](const decision* one) { return one->is_void(); });
     drop_unless_all([](const decision* one) {
@@ -50,6 +51,8 @@ std::vector<std::string> related_vote_lines(const voice& in, const minutes& told
         if (line.vote == &vote && line.kind == "runoff") lines.push_back(std::move(line.text));
     for (const decision& other : told.decisions) {
         if (&other == &vote || other.status == item_status::waiting) continue;
+        // The result's own notices state these.
+        if (!vote.is_void() && other.is_void() && (other.is_replaced || other.plan.id == vote.plan.id)) continue;
         const std::string title = quoted_name(in, in.text(other.plan.title));
         if (other.plan.id == vote.plan.id) {
             lines.push_back(related_vote_line(in, other, round_text(in, other)));

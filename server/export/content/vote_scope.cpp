@@ -76,7 +76,7 @@ bool has_check_codes(const minutes& told) {
 }
 
 bool is_in_summary(const minutes& told, const decision& vote) {
-    if (vote.plan.runoff_of) return false;
+    if (vote.plan.runoff_of || vote.is_replaced) return false;
     return decides(vote.plan) || std::ranges::none_of(told.decisions, [](const decision& one) {
         return decides(one.plan) && one.status == item_status::closed;
     });

@@ -28,8 +28,8 @@ coverage coverage_of(const minutes& told, const decision& vote, document_kind do
 // For the official round, and for an open round with ballots.
 bool has_slide(const minutes& told, const decision& vote);
 
-// Whether a summary lists the vote. It leaves out runoffs, which belong to the vote whose tie they settle, and the
-// polls of a meeting that has held a vote to decide something.
+// Whether a summary lists the vote. It leaves out runoffs and replaced votes, which are stated with the vote that
+// counts, and the polls of a meeting that has held a vote to decide something.
 bool is_in_summary(const minutes& told, const decision& vote);
 
 // Whether there is anything to sign: a motion or a selection was put to the vote, or the plan has objectives.

@@ -158,8 +158,9 @@ void streamed_workbook::finish(const std::string& title) && {
     links_.add("styles", "styles.xml");
     files_.add("xl/styles.xml", "spreadsheetml.styles", workbook_styles(in_));
     files_.add("xl/workbook.xml", "spreadsheetml.sheet.main",
-        fmt::format("<workbook{}{}><bookViews><workbookView/></bookViews><sheets>{}</sheets>{}</workbook>",
-            spreadsheet_namespace, drawing_namespaces, sheet_list_,
+        fmt::format(
+            "<workbook{}{}><bookViews><workbookView activeTab=\"{}\"/></bookViews><sheets>{}</sheets>{}</workbook>",
+            spreadsheet_namespace, drawing_namespaces, active_sheet_, sheet_list_,
             print_titles_.empty() ? "" : "<definedNames>" + print_titles_ + "</definedNames>"),
         links_);
     const package whole = std::move(files_).finish("xl/workbook.xml", title, in_.language());

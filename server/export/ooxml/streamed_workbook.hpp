@@ -29,6 +29,9 @@ public:
     void begin_sheet(const std::string& name, std::vector<std::size_t> widths, std::uint32_t fixed_rows);
     void end_sheet();
 
+    // The workbook opens on the sheet that is begun next, instead of its first.
+    void open_on_next_sheet() { active_sheet_ = sheets_; }
+
     // A row with one text across the table.
     void add_paragraph(const std::string& text, cell_style style);
 
@@ -50,7 +53,7 @@ private:
     relationships links_;
     std::string sheet_list_, print_titles_, merged_, cells_;
     std::vector<std::size_t> widths_;
-    std::size_t sheets_ = 0, row_ = 1, column_ = 0, height_points_ = 0;
+    std::size_t sheets_ = 0, active_sheet_ = 0, row_ = 1, column_ = 0, height_points_ = 0;
 };
 
 }  // namespace sawt::exporting::ooxml

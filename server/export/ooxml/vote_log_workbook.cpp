@@ -110,9 +110,10 @@ private:
 void write_vote_log_workbook(const voice& in, const vote_log& votes, ooxml::part_sink sink, std::size_t rows_max) {
     ooxml::streamed_workbook book(in, std::move(sink));
     const std::string warning = votes.warning();
-    bool is_empty = true;
+    bool is_empty = true, has_official = false;
     votes.each_round([&](const vote_log_round& round) {
         is_empty = false;
+        if (round.vote->stands && !std::exchange(has_official, true)) book.open_on_next_sheet();
         vote_log_sheet(in, round, book).write(rows_max);
         if (!warning.empty()) book.add_paragraph(warning, cell_style::note);
         book.add_paragraph(votes.title(), cell_style::note);

@@ -21,6 +21,8 @@ using enum notice_prominence;
 inline constexpr kind
     annulled_round      {"annulled-round",      "notice_annulled_round",      room,      beside},
     annulled_option     {"annulled-option",     "notice_annulled_option",     room,      beside},
+    annulled_other      {"annulled-other-round", "notice_annulled_other_round", room,     beside},
+    replaced_vote       {"replaced-vote",       "notice_replaced_vote",       room,      beside},
     unofficial          {"unofficial",          "notice_unofficial",          room,      beside},
     weighted_open       {"weighted",            "notice_weighted_open",       room,      beside},
     weighted            {"weighted",            "notice_weighted",            room,      beside},
@@ -45,6 +47,7 @@ inline constexpr kind
     other_result        {"other-result",        "notice_other_result",        documents, beside},
     annulled_result     {"other-result",        "notice_annulled_result",     documents, beside},
     tie_by_order        {"tie-by-order",        "notice_tie_by_order",        documents, beside},
+    places_added        {"places-added",        "notice_places_added",        documents, beside},
     budget_decides      {"budget-decides",      "notice_budget_decides",      documents, beside},
     option_people       {"option-people",       "notice_option_people",       documents, details},
     repeated            {"repeated",            "notice_repeated",            documents, details},

@@ -87,6 +87,7 @@ public:
 
     std::vector<notice> make() && {
         add_annulments();
+        add_discarded_results();
         if (round_.status == item_status::waiting) return std::move(list_);
         if (is_weighted() && !is_closed()) add(kinds::weighted_open);
         const vote_round* official = it_.standing();
@@ -140,6 +141,30 @@ private:
                 add(kinds::annulled_option, {{"a", one.text}, {"b", why->second}}, one.id);
     }
 
+    // Whoever reads the result that counts also learns of each one that was set aside for it.
+    void add_discarded_results() {
+        if (!round_.annulled.empty() || (&round_ != &it_.now() && &round_ != it_.standing())) return;
+        for (const item_state* old = state_.find(it_.replaces); old != nullptr; old = state_.find(old->replaces))
+            for (const vote_round& other : old->rounds)
+                if (other.has_ballots())
+                    add(kinds::replaced_vote, {{"why", other.annulled}, {"n", other.ballots_told()}});
+        for (const vote_round& other : it_.rounds)
+            if (!other.annulled.empty() && other.has_ballots()) add(kinds::annulled_other, annulment_of(other));
+    }
+
+    static decltype(notice::arguments) annulment_of(const vote_round& round) {
+        return {{"a", std::uint64_t{round.number}}, {"why", round.annulled}, {"n", round.ballots_told()}};
+    }
+
+    // This notice repeats the general one about that round, and takes its place.
+    void add_annulled_result(const vote_round& other) {
+        std::erase_if(list_, [&](const notice& one) {
+            return one.kind == kinds::annulled_other.name &&
+                std::get<std::uint64_t>(one.arguments.front().second) == other.number;
+        });
+        add(kinds::annulled_result, annulment_of(other));
+    }
+
     void add_paper() {
         if (round_.paper == paper_mode::only && !is_closed()) add(kinds::paper_only);
         if (round_.papers == 0 || (!is_closed() && reader_ != notice_audience::documents)) return;
@@ -190,6 +215,10 @@ private:
             add_people(result);
         if (!decides(vote_)) return;
         add_other_rounds(result.decided);
+        if (const auto& choice = result.decided.tie_break; choice && choice->chosen.size() > choice->places) {
+            const std::uint64_t adopted = result.decided.options.size(), added = choice->chosen.size() - choice->places;
+            add(kinds::places_added, {{"a", adopted}, {"b", adopted - std::min(adopted, added)}});
+        }
         for (const verdict::parted& tie : result.decided.ties) {
             const auto winner = std::find_if(
                 tie.with.begin(), tie.with.end(), [&](const std::string& id) { return result.decided.adopts(id); });
@@ -229,7 +258,7 @@ private:
                 differs = true;
             } else {
                 annulled_differs = true;
-                add(kinds::annulled_result, {{"a", std::uint64_t{other.number}}, {"why", other.annulled}});
+                add_annulled_result(other);
             }
         }
         if (differs)

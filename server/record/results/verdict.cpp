@@ -50,7 +50,7 @@ public:
         if (!vote_.in_favour.empty() && !vote_.is_implied_motion) return decide_motion();
         take_winners();
         for (const runoff_outcome& runoff : round_.runoffs) apply_runoff(runoff);
-        says_.tie_break = choose(round_.tie_break);
+        says_.tie_break = choose(round_.tie_break, round_.tie_break_adds_places);
         part_with_void();
         for (const std::uint32_t option : adopted_) says_.options.push_back(id(option));
         for (const std::uint32_t option : open_) says_.open.push_back(id(option));
@@ -155,11 +155,13 @@ private:
     }
 
     // A choice counts only while all chosen options are tied and there are places for them. It may fill the place of
-    // an annulled option.
-    std::optional<verdict::tie_choice> choose(const std::vector<std::string>& chosen) {
-        if (chosen.empty() || tied_among(chosen) != chosen.size() || chosen.size() > free_places()) return std::nullopt;
-        verdict::tie_choice choice = nothing_chosen();
+    // an annulled option. With `adds_places`, the places that are missing are added.
+    std::optional<verdict::tie_choice> choose(const std::vector<std::string>& chosen, bool adds_places = false) {
         const auto taken = static_cast<std::uint32_t>(chosen.size());
+        if (chosen.empty() || tied_among(chosen) != taken || (taken > free_places() && !adds_places))
+            return std::nullopt;
+        verdict::tie_choice choice = nothing_chosen();
+        if (taken > choice.places) places_ += taken - choice.places;
         const auto is_annulled = [&](std::uint32_t option) { return is_void(option); };
         for (; places_ < taken; ++places_) adopted_.erase(std::find_if(adopted_.begin(), adopted_.end(), is_annulled));
         for (const std::uint32_t option : open_) {

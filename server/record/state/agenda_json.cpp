@@ -57,7 +57,10 @@ std::string source_vote(const workshop& of, const item& vote) {
     if (is_other_vote(of.find(vote.carries), vote)) return vote.carries;
     for (const option& one : vote.options)
         for (const option_source& from : one.from)
-            if (is_other_vote(of.find(from.item), vote)) return from.item;
+            if (const item_state* source = of.find(from.item); is_other_vote(source, vote)) {
+                while (const item_state* replacement = of.replacement_of(source->plan.id)) source = replacement;
+                return source->plan.id;
+            }
     return {};
 }
 
@@ -92,7 +95,9 @@ std::string nearest_vote(const workshop& of, const item& vote) {
     std::string nearest;
     for (const auto& other : of.items()) {
         if (other->plan.id == vote.id && !nearest.empty()) break;
-        if (is_other_vote(other.get(), vote) && !is_quick_question(of, *other)) nearest = other->plan.id;
+        if (is_other_vote(other.get(), vote) && of.replacement_of(other->plan.id) == nullptr &&
+            !is_quick_question(of, *other))
+            nearest = other->plan.id;
     }
     return nearest;
 }
@@ -272,7 +277,8 @@ json agenda_json(const workshop& of, agenda_copy as) {
     if (!paper.empty()) file["letterhead"] = to_json(paper);
     for (const stakeholder_group& group : plan.groups) file["groups"].push_back(to_json(group));
     for (const auto& it : of.items())
-        if (!it->plan.runoff_of && !(is_for_next_workshop(as) && is_quick_question(of, *it)))
+        if (!it->plan.runoff_of && of.replacement_of(it->plan.id) == nullptr &&
+            !(is_for_next_workshop(as) && is_quick_question(of, *it)))
             file["items"].push_back(item_json(of, it->plan, as));
     return file;
 }

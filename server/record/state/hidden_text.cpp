@@ -137,6 +137,7 @@ bool affects_hidden_text(const act& command) {
         case deed::amend:
         case deed::update:
         case deed::agenda: return true;
+        case deed::annul: return command.then == "replace";
         case deed::project: return command.set.find(R"("hidden")") != std::string::npos;
         default: return false;
     }

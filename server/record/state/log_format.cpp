@@ -156,8 +156,13 @@ std::uint32_t format_for_project(const nlohmann::json& set) {
 // The version that a command's members need, apart from the command itself.
 std::uint32_t format_for_content(const act& command) {
     switch (command.what) {
-        case deed::close:
-        case deed::annul: return command.voters && command.voters->cut_off > 0 ? 7 : 1;
+        case deed::reveal:
+        case deed::hide: return command.round ? 9 : 1;
+        case deed::tiebreak: return command.mode ? 9 : 1;
+        case deed::annul:
+            if (command.then) return 9;
+            [[fallthrough]];
+        case deed::close: return command.voters && command.voters->cut_off > 0 ? 7 : 1;
         case deed::hands: return command.with_cards ? 7 : 1;
         case deed::amend:
             if (command.changes_meaning) return 7;
@@ -208,6 +213,7 @@ std::string unknown_agenda_field(const event& what) {
         return unknown_path(read_kept_agenda(parse_agenda_part(made->agenda)));
     const auto* command = std::get_if<act>(&what);
     if (command == nullptr || command->body.empty() || command->what == deed::update) return {};
+    if (command->what == deed::annul && command->then != "replace") return {};
     const nlohmann::json body = parse_agenda_part(command->body);
     if (command->what == deed::amend) return unknown_path(marks_of(*command));
     return command->what == deed::agenda || command->what == deed::reset ? unknown_path(read_changed_agenda(body, {}))

@@ -87,6 +87,13 @@ const vote_round* item_state::standing() const {
     return last == rounds.rend() ? nullptr : &*last;
 }
 
+const vote_round& item_state::current() const {
+    const vote_round& latest = now();
+    if (latest.status != item_status::closed || (latest.is_opening() && latest.annulled.empty())) return latest;
+    const vote_round* official = standing();
+    return official == nullptr ? latest : *official;
+}
+
 const item_state* workshop::find(std::string_view item) const {
     for (const auto& it : items_)
         if (it->plan.id == item) return it.get();

@@ -33,6 +33,13 @@ void workshop::put_on_stage(stage_view view, item_state& it, round_number round)
     it.shown = true;
 }
 
+// Phones follow the projector, so all screens move together.
+void workshop::project_current_round(item_state& it) {
+    if (stage_.item != it.plan.id || stage_.round == it.current().number) return;
+    put_on_stage(stage_.view, it, it.current().number);
+    frozen_.reset();
+}
+
 namespace {
 
 // Those who chose their group from then on are too new to lift it; nothing where everybody counts. While a hall is
@@ -110,6 +117,7 @@ void workshop::take_open(item_state& it, const act& done, const moment& at) {
     round.could_vote.reset();
     round.box->set_non_voters(0);
     round.tie_break.clear();
+    round.tie_break_adds_places = false;
     if (!round.limits.empty()) apply_limits({}, it.plan, round);
     update_eligible(it);
     stage_.frozen = false;
@@ -154,6 +162,31 @@ void workshop::take_close(item_state& it, const act& done, utc_seconds at) {
         round.has_other_winners = round.earlier_winners != std::set{winners_by_count(it.plan, round)};
 }
 
+void workshop::apply_reveal(const act& command, item_state& it) {
+    vote_round& round = it.rounds[command.round.value_or(it.now().number) - 1];
+    round.revealed = command.what == deed::reveal;
+    round.seen = round.seen || round.revealed;
+    if (stage_.item == it.plan.id) stage_.frozen = false;
+    if (command.round) {
+        if (round.revealed && &round == &it.current()) project_current_round(it);
+        return;
+    }
+    // Without `round`, a closed round in which nobody voted passes the command on to the official one.
+    const vote_round* official = it.standing();
+    if (official != nullptr && round.status == item_status::closed && !round.has_ballots())
+        it.rounds[official->number - 1].revealed = round.revealed;
+}
+
+void workshop::add_round(item_state& it) {
+    vote_round next;
+    next.number = it.now().number + 1;
+    next.box = std::make_unique<ballot_box>(it.plan.rule, it.plan.weighting, it.plan.entitled);
+    next.shifts = it.plan.rule->open_shift();
+    it.rounds.push_back(std::move(next));
+    apply_meeting_rules(it);
+    project_current_round(it);
+}
+
 void workshop::take_amend(item_state& it, const act& done, const moment& at) {
     local_text* text = &it.plan.title;
     for (option& one : it.plan.options)
@@ -183,14 +216,14 @@ void workshop::take_show(const act& done) {
     item_state* it = to_change(done.item.empty() ? stage_.item : done.item);
     const bool moves = !done.item.empty() || done.round || done.option || done.view == "item" || done.view == "groups";
     if (it == nullptr || !moves) return;
-    const round_number newest = it->rounds.empty() ? 0 : it->now().number;
-    const round_number kept = done.item.empty() || done.item == stage_.item ? stage_.round : newest;
+    const round_number current = it->rounds.empty() ? 0 : it->current().number;
+    const round_number kept = done.item.empty() || done.item == stage_.item ? stage_.round : current;
     const bool hides_item =
         done.view == "join" || done.view == "black" || done.view == "plan" || done.view == "questions";
     put_on_stage(hides_item         ? stage_.view
             : done.view == "groups" ? stage_view::groups
                                     : stage_view::item,
-        *it, done.round.value_or(kept == 0 ? newest : kept));
+        *it, done.round.value_or(kept == 0 ? current : kept));
     stage_.option = done.option.value_or("");
 }
 
@@ -263,7 +296,9 @@ void workshop::take_item(const act& done, entry_number at, applied& into) {
     if (done.what == deed::replace) {
         item_state& it = *to_change(done.item);
         const bool shown = it.shown, was_added_in_meeting = it.was_added_in_meeting;
+        std::string replaces = std::move(it.replaces);
         it = std::move(*fresh_state(std::move(plan)));
+        it.replaces = std::move(replaces);
         it.shown = shown;
         it.was_added_in_meeting = was_added_in_meeting;
         it.carried = std::move(carried);
@@ -303,7 +338,14 @@ void workshop::apply_question_command(const act& command, entry_number entry, ap
 
 void workshop::take(const act& done, const moment& at, applied& into) {
     const stage_picture before = picture_on(*this);
+    const item_state* projected = stage_.item == done.item ? find(done.item) : nullptr;
+    const bool shows_current_round =
+        projected != nullptr && !projected->rounds.empty() && stage_.round == projected->current().number;
     take_deed(done, at, into);
+    // The projector follows the current round, unless the facilitator is showing another one.
+    if (item_state* it = done.what == deed::show ? nullptr : to_change(done.item);
+        it != nullptr && !it->rounds.empty() && (shows_current_round || stage_.round != before.round))
+        project_current_round(*it);
     if (!done.item.empty() && done.what != deed::show && done.what != deed::remove)
         for (std::string& id : items_linked_by_reasons(*this, done.item)) into.items.push_back(std::move(id));
     if (stage_.view != stage_view::questions) stage_.question = 0;
@@ -324,18 +366,10 @@ void workshop::take_deed(const act& done, const moment& at, applied& into) {
             break;
         case deed::close: take_close(*it, done, at.at); break;
         case deed::reveal:
-        case deed::hide: {
-            vote_round& now = it->now();
-            now.revealed = done.what == deed::reveal;
-            now.seen = now.seen || now.revealed;
-            // A closed round in which nobody voted has nothing to show: what the room sees is the one that stands.
-            if (const vote_round* stands = it->standing();
-                stands != nullptr && now.status == item_status::closed && !now.has_ballots())
-                it->rounds[stands->number - 1].revealed = now.revealed;
-            if (stage_.item == done.item) stage_.frozen = false;
+        case deed::hide:
+            apply_reveal(done, *it);
             touch_what_grew(done.item, into);
             break;
-        }
         case deed::show:
             take_show(done);
             if (done.view == "questions") apply_question_command(done, at.number, into);
@@ -395,16 +429,7 @@ void workshop::take_deed(const act& done, const moment& at, applied& into) {
             it->close_at_zero = done.then == "close";
             hold_timer_for_papers(*this, *it);
             break;
-        case deed::round: {
-            vote_round next;
-            next.number = it->now().number + 1;
-            next.box = std::make_unique<ballot_box>(it->plan.rule, it->plan.weighting, it->plan.entitled);
-            next.shifts = it->plan.rule->open_shift();
-            it->rounds.push_back(std::move(next));
-            apply_meeting_rules(*it);
-            if (stage_.item == done.item) put_on_stage(stage_.view, *it, it->now().number);
-            break;
-        }
+        case deed::round: add_round(*it); break;
         case deed::add:
         case deed::replace:
             take_item(done, at.number, into);
@@ -424,6 +449,10 @@ void workshop::take_deed(const act& done, const moment& at, applied& into) {
         case deed::move: take_move(done); break;
         case deed::annul:
         case deed::restore: {
+            if (done.what == deed::annul && done.then) {
+                apply_vote_again(done, at, *it, into);
+                break;
+            }
             vote_round& round = done.round ? it->rounds[*done.round - 1] : it->now();
             if (!done.option && done.what == deed::annul && round.status == item_status::open)
                 take_close(*it, done, at.at);  // only the last round can be open
@@ -439,7 +468,12 @@ void workshop::take_deed(const act& done, const moment& at, applied& into) {
         case deed::refused:
             for (const auto& [reason, many] : done.turned_away) it->rounds[*done.round - 1].turned_away[reason] += many;
             break;
-        case deed::tiebreak: it->rounds[done.round.value_or(it->now().number) - 1].tie_break = done.texts; break;
+        case deed::tiebreak: {
+            vote_round& round = it->rounds[done.round.value_or(it->now().number) - 1];
+            round.tie_break = done.texts;
+            round.tie_break_adds_places = done.mode.has_value();
+            break;
+        }
         case deed::limit:
             apply_limits(done.limits, it->plan, it->rounds[done.round.value_or(it->now().number) - 1]);
             if (stage_.item == done.item) stage_.frozen = false;
@@ -447,6 +481,7 @@ void workshop::take_deed(const act& done, const moment& at, applied& into) {
         case deed::chart: it->plan.chart = done.chart.value_or(""); break;
         case deed::stands: it->named = done.round.value_or(it->now().number); break;
         case deed::remove:
+            if (find(it->replaces) != nullptr) into.items.push_back(it->replaces);
             if (stage_.reached == done.item) stage_.reached.clear();
             if (stage_.item == done.item) {
                 stage_.view = stage_view::join;

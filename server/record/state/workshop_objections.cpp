@@ -135,6 +135,14 @@ std::optional<refusal> objection_to_standing(const item_state& it, const vote_ro
         : std::nullopt;
 }
 
+std::optional<refusal> check_reveal(const act& command, const item_state& it) {
+    const vote_round* round = it.round(command.round.value_or(it.now().number));
+    if (round == nullptr) return refuse_command("no-such-round", "the item has no such round");
+    if (command.what == deed::reveal && it.is_hidden(*round))
+        return refuse_command("secret-until-closed", "a secret vote shows nothing before it is closed");
+    return round->status == item_status::waiting ? std::optional(refusal{reason::not_open, "", {}}) : std::nullopt;
+}
+
 // A tie-break replaces the round's earlier one, and one without options withdraws it.
 std::optional<refusal> check_tie_break(const act& command, const item_state& it, const workshop& state) {
     const vote_round* round = it.round(command.round.value_or(it.now().number));
@@ -157,7 +165,10 @@ std::optional<refusal> check_tie_break(const act& command, const item_state& it,
         if (std::find(tied.begin(), tied.end(), id) == tied.end() || round->annulled_options.contains(id) ||
             !chosen.insert(id).second)
             return refuse_command("not-tied", "options must be different options that are tied for the last place");
-    if (chosen.size() > places)
+    if (command.mode && command.mode != "add-places") return malformed_command("mode must be add-places");
+    if (command.mode && it.plan.role == item_role::election)
+        return refuse_command("election-seats", "an election keeps its number of seats");
+    if (chosen.size() > places && !command.mode)
         return refuse_command(
             "tie-break-too-many", "options must name at most " + std::to_string(places) + " of the tied options");
     return std::nullopt;
@@ -332,6 +343,12 @@ std::optional<refusal> workshop::objection_to(const act& done) const {
     if ((done.what == deed::open || done.what == deed::round) && has_progress(*it))
         return refusal{reason::bad_act, "progress-recorded", {}};
     if (auto unfit = check_survey_command(*this, done)) return unfit;
+    // Otherwise both the old vote and its replacement could count.
+    const bool votes_again = done.what == deed::annul && done.then;
+    const bool revives = votes_again || done.what == deed::round || (done.what == deed::restore && !done.option);
+    if (revives && replacement_of(done.item) != nullptr)
+        return refuse_command("vote-replaced", "another vote has taken this one's place");
+    if (votes_again) return check_vote_again(done, *it);
     switch (done.what) {
         case deed::open:
             if (done.sealed && (it->plan.ballots != secrecy::secret || is_by_tables(it->plan)))
@@ -378,12 +395,7 @@ std::optional<refusal> workshop::objection_to(const act& done) const {
             return it->now().status == item_status::waiting ? std::optional(refusal{reason::not_open, "", {}})
                                                             : std::nullopt;
         case deed::reveal:
-            if (it->is_hidden(it->now()))
-                return refuse_command("secret-until-closed", "a secret vote shows nothing before it is closed");
-            [[fallthrough]];
-        case deed::hide:
-            return it->now().status == item_status::waiting ? std::optional(refusal{reason::not_open, "", {}})
-                                                            : std::nullopt;
+        case deed::hide: return check_reveal(done, *it);
         case deed::show: return objection_to_show(done, it, stage_, *this);
         case deed::freeze: {
             const item_state* on = find(stage_.item);

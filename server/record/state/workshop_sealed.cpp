@@ -51,6 +51,8 @@ void workshop::take(const ballot_opened& one, entry_number at, applied& into) {
     if (round.is_opening()) return;
     round.check = short_code(log_.root());
     forget_texts(round);
+    // A round in which everyone abstained leaves the earlier one official.
+    if (stage_.round == one.round) project_current_round(*to_change(one.item));
     into.items = {one.item};
     for (std::string& id : items_linked_by_reasons(*this, one.item)) into.items.push_back(std::move(id));
     into.opened = true;

@@ -1,0 +1,128 @@
+// The commands behind "Vote again" and "Adopt both": their refusals, what survives a kill, and what the documents say.
+// rounds_search.test.mjs checks the states that they lead to.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { compareRounds } from '../../web/recount/compare.js';
+import { replay } from '../../web/recount/replay.js';
+import { wordText } from '../documents/office_text.mjs';
+import { poll } from '../support/agenda.mjs';
+import { connect } from '../support/client.mjs';
+import { runCommand } from '../support/program.mjs';
+import { openWorkshop } from './vote_log.mjs';
+import { unzipped } from './word_file.mjs';
+
+const priorities = (id, names, more) =>
+  poll(id, {
+    ...{ title: 'What comes first?', role: 'priorities', method: 'approval', params: { seats: 2 } },
+    options: names.map((name) => ({ id: name, text: `Theme ${name}` })),
+    ...more,
+  });
+const OLD = ['lab', 'school', 'water'];
+const NEW = [...OLD, 'insurance'];
+const approving = (count, ...approve) => Array(count).fill({ approve });
+const people = (count) => Array(count).fill({});
+const replacement = { item: 'old', then: 'replace', text: 'A ninth priority', what: priorities('new', NEW) };
+
+const plain = (text) => text.replace(/[\u200e\u200f\u2066-\u2069]/gu, '');
+const objectivesOf = async (day) =>
+  JSON.parse(await day.file('comparison.json')).plan.objectives.map(({ option }) => option);
+
+async function assertVerified({ file, server }) {
+  const log = String(await file('log.jsonl')),
+    book = replay(log);
+  assert.deepEqual(
+    [book.refusals, compareRounds(book, await server.results()).flatMap((one) => one.differences)],
+    [[], []],
+  );
+  assert.equal(runCommand(['verify', '-', '--key', server.ready.workshops[0].log_key], { input: log }).status, 0);
+}
+
+test('a replacement gives the objectives and feeds later steps, and every document states the annulled vote', async (t) => {
+  const later = { id: 'later', kind: 'vote', title: 'Who will help?', method: 'approval', carries: 'old' },
+    day = await openWorkshop(t, [priorities('old', OLD), later], people(7));
+  await day.vote('old', approving(6, 'school', 'water'));
+  await day.act('void', replacement);
+  await day.vote('new', approving(7, 'lab', 'insurance'));
+  await day.act('close', { item: 'new' });
+
+  assert.deepEqual(await objectivesOf(day), ['lab', 'insurance']);
+  const notice = /An earlier vote on this question was annulled \(reason: A ninth priority; ballots: 6\)/;
+  for (const name of ['strategy.docx', 'minutes.docx'])
+    assert.match(plain(wordText(await day.file(name))), notice, name);
+  assert.match(plain((await day.csv()).map(({ note }) => note).join()), notice);
+  assert.equal((await day.sheets()).length, 2, 'the vote log keeps the annulled ballots');
+  assert.match(String(unzipped(await day.file('votes.xlsx')).get('xl/workbook.xml')), /activeTab="1"/);
+  assert.deepEqual(
+    JSON.parse(await day.file('agenda.json')).items.map(({ id, carries }) => [id, carries]),
+    [
+      ['new', undefined],
+      ['later', 'new'],
+    ],
+  );
+  assert.match(String(await day.file('log.jsonl')), /"type":"format","version":9\}\n[^\n]*"then":"replace"/);
+  await assertVerified(day);
+});
+
+test('a refused replacement changes nothing, and a replaced vote cannot count again', async (t) => {
+  const day = await openWorkshop(t, [priorities('old', OLD)], people(1));
+  await assert.rejects(day.act('void', replacement), /not-open/);
+  await day.vote('old', approving(1, 'lab'));
+  await assert.rejects(day.act('void', { ...replacement, what: priorities('new', ['lab', 'lab']) }), /bad-agenda/);
+  await assert.rejects(day.act('void', { ...replacement, text: undefined }), /reason/);
+  await assert.rejects(day.act('void', { ...replacement, round: 2 }), /wrong-round/);
+  await day.cast(0, 'old', { approve: ['school'] });
+
+  await day.act('void', replacement);
+  const second_console = { ...replacement, what: priorities('other', NEW) };
+  for (const [command, fields] of [
+    ['void', second_console],
+    ['restore', { item: 'old' }],
+    ['round', { item: 'old' }],
+  ])
+    await assert.rejects(day.act(command, fields), /taken this one’s place/);
+  await assertVerified(day);
+});
+
+test('a secret test round is decrypted, annulled and followed by a waiting round, also after a kill', async (t) => {
+  const day = await openWorkshop(t, [priorities('old', OLD, { secrecy: 'secret' })], people(5)),
+    repeat = { item: 'old', round: 1, then: 'repeat', text: 'A test' };
+  await day.vote('old', approving(5, 'water'));
+  await day.act('void', repeat);
+  await assert.rejects(day.act('void', repeat), /wrong-round/);
+  await day.server.kill();
+  await day.server.restart();
+  const { welcome, close } = await connect(day.server, { role: 'facilitator', key: day.server.keys.facilitator }),
+    [{ current, rounds }] = welcome.workshop.items;
+  close();
+  assert.deepEqual(
+    [current, ...rounds.map((round) => [round.status, round.void, round.opened])],
+    [2, ['closed', 'A test', true], ['waiting', undefined, undefined]],
+  );
+  await assertVerified(day);
+});
+
+test('tied priorities can all be adopted, and the documents say who decided it; an election keeps its seats', async (t) => {
+  const day = await openWorkshop(
+    t,
+    [priorities('vote', OLD), priorities('board', OLD, { role: 'election' })],
+    people(2),
+  );
+  for (const item of ['vote', 'board']) {
+    await day.vote(item, [...approving(1, 'lab', 'school'), ...approving(1, 'lab', 'water')]);
+    await day.act('close', { item });
+  }
+  const both = { options: ['school', 'water'], mode: 'add-places' };
+  await assert.rejects(day.act('tiebreak', { item: 'board', ...both }), /keeps its number of seats/);
+  await assert.rejects(day.act('tiebreak', { item: 'vote', options: both.options }), /more tied options/);
+  await day.act('tiebreak', { item: 'vote', ...both });
+
+  assert.deepEqual(await objectivesOf(day), OLD);
+  const notice =
+    /The facilitator adopted the tied options together, so 3 options were adopted instead of the 2 planned/;
+  for (const name of ['strategy.docx', 'minutes.docx'])
+    assert.match(plain(wordText(await day.file(name))), notice, name);
+  for (const name of ['votes.csv', 'report.html']) assert.match(plain(String(await day.file(name))), notice, name);
+  await assertVerified(day);
+});
