@@ -4,7 +4,7 @@
 import { isVoid } from '../shared/annulled.js';
 import { createBlackout } from '../shared/blackout.js';
 import { isByTables } from '../shared/projects.js';
-import { standingRound } from '../shared/result.js';
+import { currentRound, describeRound } from '../shared/current_round.js';
 import { isSealed } from '../shared/secrecy.js';
 import { itemsInOrder } from '../shared/store.js';
 import { hasBoard } from './board/rules.js';
@@ -65,10 +65,10 @@ export function createCommands(desk, dialogs) {
   }
 
   /** @param {Item} item @param {'item'|'groups'} [view] @param {number} [round] */
-  function showLeavingOpen(item, view = 'item', round = standingRound(item)) {
+  function showLeavingOpen(item, view = 'item', round = currentRound(item)) {
     return send(
       { do: 'show', item: item.id, view, ...(item.kind === 'vote' ? { round } : {}) },
-      round === standingRound(item) ? null : round,
+      round === currentRound(item) ? null : round,
     );
   }
 
@@ -158,10 +158,12 @@ export function createCommands(desk, dialogs) {
 
   /** Of a secret vote there is nothing to show before it is closed; a key that was pressed gets the reason. @param {Item} item */
   function reveal(item) {
-    if (!item.revealed && isSealed(item)) return void desk.notices.refuse(desk.i18n.t('secret_reveal'));
+    const { number, is_public, is_latest } = describeRound(item);
+    if (!is_public && isSealed(item)) return void desk.notices.refuse(desk.i18n.t('secret_reveal'));
     desk.change({ round: null });
-    if (!item.revealed && projectsOldRound(desk.state, item)) void showLeavingOpen(item);
-    return desk.perform({ do: item.revealed ? 'hide' : 'reveal', item: item.id });
+    if (!is_public && projectsOldRound(desk.state, item)) void showLeavingOpen(item);
+    // Without `round` the command means the latest one, and earlier releases can still read the log.
+    return desk.perform({ do: is_public ? 'hide' : 'reveal', item: item.id, ...(!is_latest && { round: number }) });
   }
 
   /** The main button stops offering to sort these ideas. @param {Item} item */
@@ -198,7 +200,7 @@ export function createCommands(desk, dialogs) {
     if (next.do === 'turn') turn(next);
     if (next.do === 'plan') plan();
     const target = state.items[next.item];
-    if (next.do === 'merge') merge(target, standingRound(target));
+    if (next.do === 'merge') merge(target, currentRound(target));
     if (next.do === 'carry') carrying.carry(target, false);
     if (next.is_ready) carrying.takeCarry();
     if (next.do === 'update') carrying.review(target);

@@ -1,8 +1,8 @@
 // Which one thing the phone shows: a pure choice from what it knows of the workshop. An open vote comes before anything
 // else on the projector until it is answered. Then the phone follows the projector, and the vote stays among the `choices`.
 
-import { standingRound } from '../shared/result.js';
-import { itemsInOrder, stageItem, tallyOf } from '../shared/store.js';
+import { currentRound, describeRound } from '../shared/current_round.js';
+import { itemsInOrder, stageItem } from '../shared/store.js';
 
 /** @typedef {import('../shared/store.js').State} State */
 /** @typedef {import('../shared/wire.js').Item} Item */
@@ -45,30 +45,21 @@ export function viewOf(state, wish = {}) {
 
 /** @param {State} state @param {Item} item @returns {View} */
 export function viewOfItem(state, item) {
-  const round = roundToShow(item, state.stage);
+  const is_projected = state.stage.item === item.id && item.status !== 'open',
+    round = (is_projected && state.stage.round) || currentRound(item);
   return { name: nameFor(state, item, round), item, round };
 }
 
 /** @param {State} state */
 const onlyWatches = ({ you }) => you?.outside || you?.needs_card;
 
-/** That of the wall, but a later round without a ballot changes nothing: then it is the one that stands. @param {Item} item @param {State['stage']} stage */
-function roundToShow(item, stage) {
-  const asked = (stage.item === item.id && stage.round) || 0,
-    record = item.rounds?.[asked - 1];
-  return item.status !== 'open' && asked && (asked < item.round || record?.ballots || record?.void)
-    ? asked
-    : standingRound(item);
-}
-
 /** @param {State} state @param {Item} item @param {number} round @returns {Name} */
 function nameFor(state, item, round) {
   if (item.kind !== 'vote') return item.kind;
   if (item.status === 'open') return onlyWatches(state) || state.you?.too_late?.includes(item.id) ? 'waiting' : 'vote';
-  const over = item.status === 'closed' || round < item.round,
-    seen = round < item.round ? tallyOf(state, item.id, round)?.result : item.revealed;
+  const { status, is_public, is_annulled } = describeRound(item, round);
   // Why a round is void is told beside its result, also where that is not shown.
-  return !over ? 'waiting' : seen || item.rounds?.[round - 1]?.void ? 'results' : 'closed';
+  return status === 'waiting' ? 'waiting' : is_public || is_annulled ? 'results' : 'closed';
 }
 
 /** @param {State} state @returns {Item[]} */

@@ -62,9 +62,19 @@ export function createVoting(storage, outbox, kindOf) {
   /** A ballot as it is sent. @param {Item} item @param {Ballot|null|undefined} ballot */
   const finished = (item, ballot) => kindOf(item)?.finished?.(fitting(item, ballot)) ?? fitting(item, ballot);
 
+  /** What was not sent in a vote moves to the ballot that replaces it, where its options still exist. @param {Item} item */
+  function inheritDraft(item) {
+    const drafts = storage.get(DRAFTS) ?? {};
+    for (const key of Object.keys(drafts).filter((one) => one.startsWith(`${item.replaces}/`))) {
+      if (!storage.get(SENT)?.[key] && !drafts[keyOf(item, 1)]) keep(DRAFTS, keyOf(item, 1), drafts[key]);
+      keep(DRAFTS, key, null);
+    }
+  }
+
   return {
     /** @param {Item} item @param {number} round @param {Mine|undefined} counted @returns {Standing} */
     standing(item, round, counted) {
+      if (item.replaces) inheritDraft(item);
       const key = keyOf(item, round),
         kept = storage.get(DRAFTS)?.[key];
       const pending = outbox.waiting(item.id, round),

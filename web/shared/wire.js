@@ -72,7 +72,7 @@ export const SOURCES_MAX = 200;
 /** @typedef {{kind:'bars'|'diverging'|'range'|'plane'|'terms'|'none'|'histogram', unit:string, ranked:boolean, scale?:[Wire, Wire]}} ChartLayout `ranked`: once it is closed; `scale`: the values at the start and the end of a track */
 /** @typedef {{phone?:number, hands?:number, tablet?:number, paper?:number}} Channels how the ballots came; absent where all came by phone */
 /** @typedef {{id:string, state:'typing'|'ready'|'added'|'withdrawn', count:number}} Pile of paper ballots */
-/** @typedef {{round:number, status:Status, ballots:number, check?:string, seen?:boolean, void?:T, void_options?:Record<string, T>, excluded?:number, limits?:{min?:string, max?:string}, opened?:true, reopened?:true, edited?:{before:string, after:string}[], stacks?:string[][], flip_chart?:number, hands?:Record<string, number>, paper?:'mixed'|'only', piles?:Pile[], channels?:Channels, notices?:Notice[], basis?:string, voted_on?:Record<string, number>}} Round `seen`: the room knows its result; `stacks`: texts that mean the same, the speaker first; `hands`: raised ones by option */
+/** @typedef {{round:number, status:Status, ballots:number, check?:string, official?:true, totals?:true, public?:true, seen?:boolean, void?:T, void_options?:Record<string, T>, excluded?:number, limits?:{min?:string, max?:string}, opened?:true, reopened?:true, edited?:{before:string, after:string}[], stacks?:string[][], flip_chart?:number, hands?:Record<string, number>, paper?:'mixed'|'only', piles?:Pile[], channels?:Channels, notices?:Notice[], basis?:string, voted_on?:Record<string, number>}} Round `seen`: the room knows its result; `stacks`: texts that mean the same, the speaker first; `hands`: raised ones by option */
 /** @typedef {{text: string, count: number}} Reason */
 /** @typedef {{id: string, text: T, for?: Reason[], against?: Reason[], more?: {for?: number, against?: number}}} OptionReasons `more`: how many are left out */
 /** @typedef {{vote: string, options?: string[], round?: number, optional?: boolean}} ReasonsRequest `round`: of that vote, which is to follow */
@@ -148,6 +148,9 @@ export const SOURCES_MAX = 200;
  * @property {string[]} [hidden_options] (facilitator, organiser) of an unopened vote: those made from hidden content, which the room is not sent
  * @property {Source} [based_on] (facilitator, organiser) the result that its options were made from, as it was then
  * @property {number} [stands] the round whose result is that of the item
+ * @property {number} [current] the round that screens show
+ * @property {string} [replaces] the annulled vote whose place it took
+ * @property {string} [replaced_by] the vote that took its place
  * @property {{word:string, text:T}[]} [covered] words that were taken down, for those who may show them again
  * @property {boolean} [shuffle]
  * @property {OptionReasons[]} [reasons] of a request for reasons, or on phones of a vote that has some
@@ -280,6 +283,7 @@ export const SOURCES_MAX = 200;
  * @property {number} voters
  * @property {Channels} [channels]
  * @property {number} [since]
+ * @property {number} [compare] the earlier round whose result may be drawn beside this one
  * @property {number} [needs] further votes before the shown result next changes
  * @property {Result} [result]
  * @property {Sheet} [sheet]

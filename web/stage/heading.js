@@ -68,9 +68,5 @@ export function shortVerdictOf(i18n, scene) {
   return headline && { ...headline, detail: verdictFrom(all.slice(1))?.text };
 }
 
-/** Why an earlier round is on screen, if the last one had no votes. @param {I18n} i18n @param {Scene} scene */
-export const standingOf = (i18n, { idle, round }) =>
-  idle ? i18n.t('round_idle', { idle: idle.round, n: round ?? 0 }) : '';
-
 /** Whether an earlier round is shown while the latest one is open. @param {Pick<Scene, 'item' | 'earlier'>} scene */
 export const isLookingBack = ({ item, earlier }) => earlier && item?.status === 'open';

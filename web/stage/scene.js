@@ -1,6 +1,7 @@
 // What the wall shows, worked out from the state alone: which view, which item and round, whether results may be seen.
 // Pure: no page, no clock. The page draws what this says and decides nothing itself.
 
+import { currentRound, describeRound } from '../shared/current_round.js';
 import { asItStands } from '../shared/annulled.js';
 import { isPaperOnly } from '../shared/paper.js';
 import { secrecyOf } from '../shared/secrecy.js';
@@ -19,10 +20,10 @@ import { stageItem, tallyOf } from '../shared/store.js';
  * @property {View} view
  * @property {Item|null} item
  * @property {number|null} round the round on the wall, null where the item has none
- * @property {boolean} earlier an earlier round is shown again
+ * @property {boolean} earlier a round other than the current one is shown
  * @property {boolean} stands its result is that of the item
  * @property {Tally|null} before tally of the round before, where its result can stand beside this one
- * @property {Tally|null} idle tally of the current round, which is closed and came to nothing, so that the one that stands is shown
+ * @property {boolean} awaits_reveal it is the current round, with totals that are still to be shown
  * @property {import('../shared/wire.js').Status} status of the round on the wall
  * @property {Tally|null} tally newest tally of that round
  * @property {string|null} check check code of that round, once closed
@@ -46,7 +47,7 @@ export function sceneOf(state) {
     earlier: false,
     stands: false,
     before: null,
-    idle: null,
+    awaits_reveal: false,
     status: 'waiting',
     tally: null,
     check: null,
@@ -67,40 +68,16 @@ export function sceneOf(state) {
   if (item.questions) return { ...scene, view: 'questions', item };
   if (item.deck && item.image) return { ...scene, view: 'deck', item };
   if (item.kind !== 'vote') return { ...scene, view: item.kind === 'swot' ? 'swot' : 'slide', item };
-  const asked = stage.round ?? item.round,
-    idle = idleRound(state, item, asked);
-  return { ...scene, ...voteScene(state, item, idle === null ? asked : (item.stands ?? asked)), idle };
-}
-
-/** @param {Tally|null} tally @returns {boolean} whether it has a result that says something */
-const says = (tally) => tally?.result !== undefined && (tally.result.turnout.counted > 0 || !!tally.result.flip_chart);
-
-/**
- * A motion's required majority is drawn for one turnout, and one secret ballot more or less would point to its voter.
- * @param {Item} item @param {Tally|null} tally @param {Tally|null} before
- */
-function isComparable(item, tally, before) {
-  const difference = Math.abs((tally?.ballots ?? 0) - (before?.ballots ?? 0));
-  return item.in_favour ? difference === 0 : secrecyOf(item) !== 'secret' || difference !== 1;
-}
-
-/** A closed round without a ballot changes nothing: the wall says so and shows the one that stands. @param {State} state @param {Item} item @param {number} round */
-function idleRound(state, item, round) {
-  const tally = tallyOf(state, item.id, round);
-  const is_idle = item.status === 'closed' && round === item.round && tally?.result?.decision?.is === 'empty';
-  return is_idle && item.revealed && says(tallyOf(state, item.id, item.stands ?? round)) ? tally : null;
+  return { ...scene, ...voteScene(state, item, stage.round ?? currentRound(item)) };
 }
 
 /** @param {State} state @param {Item} item @param {number} round */
 function voteScene(state, item, round) {
-  const earlier = round !== item.round;
-  const record = (item.rounds ?? []).find((each) => each.round === round);
-  const status = earlier ? (record?.status ?? 'closed') : item.status;
-  const tally = tallyOf(state, item.id, round),
-    before = tallyOf(state, item.id, round - 1);
-  // `revealed` speaks of the current round. What may be seen of an earlier one, the server says by sending it or not.
+  const { status, is_official, is_public, is_annulled, has_totals, check } = describeRound(item, round),
+    earlier = round !== currentRound(item),
+    tally = tallyOf(state, item.id, round);
   const uncut = state.stage.view === 'groups' && secrecyOf(item) === 'secret';
-  const seen = tally?.result !== undefined && (earlier || item.revealed);
+  const seen = tally?.result !== undefined && is_public;
   /** @type {View} */
   let view = 'hidden';
   // People who mark papers need the numbered options and the rule.
@@ -120,17 +97,13 @@ function voteScene(state, item, round) {
     item: asItStands(item, round),
     round,
     earlier,
-    stands: item.stands === round,
-    before:
-      isComparable(item, tally, before) &&
-      says(before) &&
-      !['no-quorum', 'void'].includes(before?.result?.decision?.is ?? '')
-        ? before
-        : null,
+    stands: is_official,
+    awaits_reveal: has_totals && !earlier && !is_annulled,
+    before: tally?.compare ? tallyOf(state, item.id, tally.compare) : null,
     status,
     tally,
     uncut,
-    check: status === 'closed' ? ((earlier ? record?.check : (item.check ?? record?.check)) ?? null) : null,
+    check,
     ends: item.status === 'open' ? (item.ends ?? null) : null,
   };
 }

@@ -3,7 +3,7 @@
 import { noticesOf } from '../shared/notices.js';
 import { isByTables } from '../shared/projects.js';
 import { isCards } from '../shared/stacks.js';
-import { isLookingBack, openRoundText, standingOf, statusOf, verdictOf } from './heading.js';
+import { isLookingBack, openRoundText, statusOf, verdictOf } from './heading.js';
 import { shownTurnout } from './turnout.js';
 
 /** @typedef {import('./scene.js').Scene} Scene */
@@ -33,7 +33,6 @@ export function sentenceOf(scene, state, i18n) {
     return [
       statusOf(i18n, scene).text,
       verdict.text,
-      standingOf(i18n, scene),
       ...noticesOf(i18n, scene.item, scene.round).map(({ text }) => text),
     ]
       .filter(Boolean)

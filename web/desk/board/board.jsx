@@ -1,7 +1,7 @@
 // The board on which each idea is put in a topic, with one key, tap or drag.
 
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { standingRound } from '../../shared/result.js';
+import { currentRound } from '../../shared/current_round.js';
 import { Button, Buttons } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { Select } from '../components/fields.jsx';
@@ -25,7 +25,7 @@ export { canSort } from './rules.js';
 /** @typedef {{item: Item, session: import('./session.js').Session}} BoardProps */
 
 /** @param {{item: Item, round?: number}} props */
-export function IdeaBoard({ item, round = standingRound(item) }) {
+export function IdeaBoard({ item, round = currentRound(item) }) {
   const desk = useDesk(),
     session = sessionOf(desk, item.id, round),
     { board } = useSession(session);

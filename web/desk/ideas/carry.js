@@ -2,7 +2,8 @@
 // What was decided is ticked already; between equals at the last place the program only asks. Pure.
 
 import { isByTables } from '../../shared/projects.js';
-import { standingRound } from '../../shared/result.js';
+import { currentRound } from '../../shared/current_round.js';
+import { roleOf } from '../../shared/purpose.js';
 import { sameForm } from '../../shared/same_form.js';
 import { itemsInOrder, tallyOf } from '../../shared/store.js';
 import { SOURCES_MAX } from '../../shared/wire.js';
@@ -85,7 +86,7 @@ export const isCut = (state, { item, round }) => tallyOf(state, item, round)?.sh
 
 /** Whether a ballot has options from its outcome. @param {State} state @param {Item} item */
 export function isCarried(state, item) {
-  const round = standingRound(item);
+  const round = currentRound(item);
   /** @param {import('../../shared/wire.js').Source} [source] */
   const isThis = (source) => source?.item === item.id && source.round === round;
   return itemsInOrder(state).some(
@@ -97,7 +98,7 @@ export function isCarried(state, item) {
 /** Whether the next step after a vote is to carry on: something was decided or is to be asked, and no ballot has it yet. @param {State} state @param {Item} item */
 export function isToCarry(state, item) {
   if (item.kind !== 'vote' || item.status !== 'closed' || item.runoff_of || state.workshop?.self_paced) return false;
-  const round = standingRound(item),
+  const round = currentRound(item),
     votes = itemsInOrder(state).filter(({ runoff_of }) => !runoff_of);
   const is_done =
     isCarried(state, item) && !votes.some((vote) => isWaitingForOptions(vote) && vote.carries === item.id);
@@ -187,8 +188,17 @@ export function rowsOf(state, carry, pick) {
   return { rows, places: is_answered ? 0 : places };
 }
 
+/** A room may keep all tied priorities. Other selections keep their number of places. @param {Item} item */
+export const mayAddPlaces = (item) => roleOf(item) === 'priorities';
+
+/** How many options the tie-break adopts beyond the places. @param {State} state @param {Carry} carry @param {string[]} chosen */
+export function addedPlaces(state, { item, round }, chosen) {
+  const decision = tallyOf(state, item, round)?.result?.decision;
+  return Math.max(0, chosen.length - (decision?.tie_break?.places ?? decision?.places ?? 0));
+}
+
 /**
- * The tie-break that these ticks amount to: some of the options tied for the last places go on, and no more than there are places.
+ * The tie-break that these ticks amount to: some of the options tied for the last places go on.
  * @param {State} state @param {Carry} carry @param {Pick} pick
  * @returns {string[] | null} the chosen options; null if there is nothing new to record
  */
@@ -205,7 +215,8 @@ export function tieBreakOf(state, carry, pick) {
     { rows } = rowsOf(state, carry, pick),
     chosen = rows.filter((row) => tied.includes(row.id) && isChosen(row)).map(({ id }) => id),
     winners = rows.filter(({ id, is }) => is === 'in' && !tied.includes(id));
-  if (chosen.length === 0 || chosen.length > (earlier?.places ?? decision.places ?? 0)) return null;
+  if (chosen.length === 0 || (addedPlaces(state, carry, chosen) > 0 && !mayAddPlaces(state.items[carry.item])))
+    return null;
   // A ballot without any clear winner is a runoff, which is still to decide.
   if (winners.length > 0 && !winners.some(({ ticked }) => ticked)) return null;
   const dropped = earlier?.options.filter((id) => !chosen.includes(id)) ?? [];

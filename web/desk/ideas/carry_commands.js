@@ -5,7 +5,7 @@ import { createBegun } from '../editor/begun.js';
 import { passedKey } from '../present/next_step.js';
 import { outcomeKey } from '../state/ui.js';
 import { isSurvey } from '../survey/survey.js';
-import { TIE_BREAK_ONLY, ballotOf, beginCarry, isCut, needsCosts, tieBreakOf } from './carry.js';
+import { TIE_BREAK_ONLY, addedPlaces, ballotOf, beginCarry, isCut, needsCosts, tieBreakOf } from './carry.js';
 import { canRepeat, reopensForNewGroup, repeatCommands, updateMethod } from './item_update.js';
 import { dueRunoff, runoffTitle, runoffsOf, tiedIn } from './runoff.js';
 import { changesOf, keepCommand } from './source_changes.js';
@@ -144,7 +144,10 @@ export function createCarrying(desk, dialogs, { show, open }) {
     if (wrong.length > 0) return desk.change({ carry: { ...asked, meant: true, tried: asked.tried + 1 } });
     const begun = draftOf(asked),
       options = tieBreakOf(desk.state, asked, pick);
-    if (options && !(await performAll([{ do: 'tiebreak', item: asked.item, round: asked.round, options }]))) return;
+    if (options) {
+      const mode = addedPlaces(desk.state, asked, options) > 0 ? { mode: 'add-places' } : {};
+      if (!(await performAll([{ do: 'tiebreak', item: asked.item, round: asked.round, options, ...mode }]))) return;
+    }
     if (asked.into === TIE_BREAK_ONLY && asked.runoff === undefined) {
       begun.forget();
       return passCarry();

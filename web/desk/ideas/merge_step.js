@@ -1,6 +1,6 @@
 // What follows the close of a round of ideas: the board, or the vote on its topics. Pure.
 
-import { standingRound } from '../../shared/result.js';
+import { currentRound, describeRound } from '../../shared/current_round.js';
 import { isCards } from '../../shared/stacks.js';
 import { isWaitingForOptions } from '../state/steps.js';
 import { isCarrying, outcomeKey } from '../state/ui.js';
@@ -9,9 +9,9 @@ import { isMostlySorted, outcomesOf } from './outcomes.js';
 
 /** It is offered once: for revealed ideas that are neither sorted nor carried yet. @param {State} state @param {import('../state/ui.js').Ui} ui */
 export const mergesNext = (state, ui) => (/** @type {Item} */ item) => {
-  if (!isCards(item) || item.status !== 'closed' || !item.revealed) return false;
+  if (!isCards(item) || item.status !== 'closed' || !describeRound(item).is_public) return false;
   if (ui.merge_offered.includes(outcomeKey(item)) || isCarrying(state, ui) || isCarried(state, item)) return false;
-  const { outcomes } = outcomesOf(state, item, standingRound(item));
+  const { outcomes } = outcomesOf(state, item, currentRound(item));
   return (
     outcomes.length >= 2 &&
     !isMostlySorted(outcomes) &&
@@ -24,7 +24,7 @@ export const mergesNext = (state, ui) => (/** @type {Item} */ item) => {
  * @param {State} state @param {Item} item @returns {import('../state/steps.js').Step | null} null unless the ideas are sorted
  */
 export function topicsStep(state, item) {
-  const { outcomes } = outcomesOf(state, item, standingRound(item)),
+  const { outcomes } = outcomesOf(state, item, currentRound(item)),
     [vote] = ballotsFor(state, item);
   if (!isMostlySorted(outcomes) || vote?.carries !== item.id || !isWaitingForOptions(vote)) return null;
   return { do: 'carry', item: item.id, is_ready: outcomes.every(({ topic, categorised }) => topic && !categorised) };

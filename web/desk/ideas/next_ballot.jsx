@@ -15,7 +15,18 @@ import { FAMILIES, hasOptions, kindOf } from '../editor/catalogue.js';
 import { wrongWords } from '../editor/mistakes.js';
 import { isCarrying } from '../state/ui.js';
 import { underMeeting } from '../meeting/rules.js';
-import { TIE_BREAK_ONLY, ballotOf, ballotsFor, changesIn, reworded, rowsOf, seatsFor, tieBreakOf } from './carry.js';
+import {
+  TIE_BREAK_ONLY,
+  addedPlaces,
+  ballotOf,
+  ballotsFor,
+  changesIn,
+  mayAddPlaces,
+  reworded,
+  rowsOf,
+  seatsFor,
+  tieBreakOf,
+} from './carry.js';
 import { changeSentences } from './change_text.js';
 import { updateMethod } from './item_update.js';
 import { outcomesOf } from './outcomes.js';
@@ -157,21 +168,31 @@ function NextBallotForm({ choices }) {
     return (isByTables(target) && Number(what.options[at]?.id)) || at + 1;
   }
 
+  const target_fields = (
+    <div class="next-ballot-target row" hidden={choices.updating && !ballotsFor(state, source).includes(target)}>
+      <SelectField
+        name="carry-into"
+        label={t('carry_into')}
+        value={choices.into}
+        onChange={(into) => commands.sayCarry({ into, updating: !!changesIn(state, { ...choices, into }) })}
+        options={[...ballotsFor(state, source).map(ballotOption), ['', t('carry_fresh')], ...nowhere]}
+      />
+      {!target && !only_settles && (
+        <NewVoteFields choices={choices} vote={/** @type {any} */ (what)} invalid={mistake?.at} />
+      )}
+    </div>
+  );
+  const chosen = tieBreakOf(state, choices, i18n.pick),
+    added = chosen ? addedPlaces(state, choices, chosen) : 0;
+  function adoptAll() {
+    mark(tied, { ticked: true });
+    void commands.takeCarry();
+  }
+
   return (
     <Frame title={title} tried={choices.tried}>
       <Differences choices={choices} />
-      <div class="next-ballot-target row" hidden={choices.updating && !ballotsFor(state, source).includes(target)}>
-        <SelectField
-          name="carry-into"
-          label={t('carry_into')}
-          value={choices.into}
-          onChange={(into) => commands.sayCarry({ into, updating: !!changesIn(state, { ...choices, into }) })}
-          options={[...ballotsFor(state, source).map(ballotOption), ['', t('carry_fresh')], ...nowhere]}
-        />
-        {!target && !only_settles && (
-          <NewVoteFields choices={choices} vote={/** @type {any} */ (what)} invalid={mistake?.at} />
-        )}
-      </div>
+      {!only_settles && target_fields}
       {categoriesOf(source).length > 0 && (
         <div class="row check-row" role="group" aria-label={t('field_categories')}>
           {categoriesOf(source).map(({ id, name }) => (
@@ -204,6 +225,12 @@ function NextBallotForm({ choices }) {
                 tone: 'act',
                 run: commands.beginRunoff,
               },
+              only_settles &&
+                mayAddPlaces(source) && {
+                  act: 'adopt-all',
+                  label: t(tied.length === 2 ? 'adopt_both' : 'adopt_all'),
+                  run: adoptAll,
+                },
               !only_settles && { act: 'carry-none', label: t('carry_none'), run: () => mark(tied, { ticked: false }) },
               !only_settles && { act: 'carry-all', label: t('carry_all'), run: () => mark(tied, { ticked: true }) },
             ]}
@@ -229,7 +256,12 @@ function NextBallotForm({ choices }) {
           />
         </div>
       )}
-      {tieBreakOf(state, choices, i18n.pick) && <Status data-part="carry-tie-break" text={t('carry_tie_break')} />}
+      {chosen && (
+        <Status
+          data-part="carry-tie-break"
+          text={t(added > 0 ? 'carry_adds_places' : 'carry_tie_break', { count: added })}
+        />
+      )}
       {existing.length > 0 && (
         <Disclosure label={t('carry_there', { n: existing.length })}>
           <TextList as="ol" class="next-ballot-existing" texts={existing.map(({ text }) => text)} />
@@ -247,6 +279,7 @@ function NextBallotForm({ choices }) {
           />
         ))}
       </ol>
+      {only_settles && <Disclosure label={t('more_steps')}>{target_fields}</Disclosure>}
     </Frame>
   );
 }

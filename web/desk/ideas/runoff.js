@@ -1,6 +1,6 @@
 // A runoff: a vote between the options that are tied for the last places of another one. The server applies its result there. Pure.
 
-import { standingRound } from '../../shared/result.js';
+import { describeRound } from '../../shared/current_round.js';
 import { itemsInOrder } from '../../shared/store.js';
 import { RUNOFF_TITLES } from '../editor/catalogue.js';
 import { derivedVote } from '../editor/derived_vote.js';
@@ -25,8 +25,8 @@ export function hasItsTie(state, { runoff_of, options = [] }) {
 /** Whether it is still to be opened, closed or revealed. @param {State} state @param {Item} runoff */
 export function isRunoffDue(state, runoff) {
   if (runoff.status === 'open') return true;
-  const is_over = runoff.status === 'closed' && (runoff.revealed || standingRound(runoff) !== runoff.round);
-  const is_annulled = runoff.rounds?.[runoff.round - 1]?.void !== undefined;
+  const { is_public, is_annulled } = describeRound(runoff),
+    is_over = runoff.status === 'closed' && is_public;
   return !is_over && !is_annulled && hasItsTie(state, runoff);
 }
 

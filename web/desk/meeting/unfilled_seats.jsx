@@ -1,5 +1,6 @@
 // Reminds the facilitator of an election that left seats unfilled.
 
+import { describeRound } from '../../shared/current_round.js';
 import { useState } from 'preact/hooks';
 import { itemsInOrder } from '../../shared/store.js';
 import { Banner } from '../components/banner.jsx';
@@ -22,7 +23,7 @@ export function UnfilledSeats() {
   /** @param {Item} item */
   const isInHand = (item) =>
     current === item
-      ? !item.revealed || isCarrying(state, ui)
+      ? !describeRound(item).is_public || isCarrying(state, ui)
       : current?.runoff_of?.item === item.id && current.status !== 'closed';
   const election = itemsInOrder(state).find(
     (item) => unfilledSeats(state, item) > 0 && !isInHand(item) && !dismissed.includes(item.check),

@@ -5,7 +5,7 @@ import { isNumberQuestion } from '../../shared/histogram.js';
 import { LANGS } from '../../shared/languages.js';
 import { unitOf } from '../../shared/unit.js';
 import { decimal } from '../../shared/numbers.js';
-import { standingRound } from '../../shared/result.js';
+import { currentRound } from '../../shared/current_round.js';
 import { itemsInOrder, tallyOf } from '../../shared/store.js';
 import { useDesk } from '../components/context.js';
 import { confirmDialog } from '../components/dialog.jsx';
@@ -20,7 +20,7 @@ const roomFigures = (state) =>
     .filter((item) => isNumberQuestion(item) && item.status === 'closed')
     .flatMap((item) => {
       const { stats, decision, turnout, sensitive } =
-          /** @type {any} */ (tallyOf(state, item.id, standingRound(item))?.result) ?? {},
+          /** @type {any} */ (tallyOf(state, item.id, currentRound(item))?.result) ?? {},
         figures = decision?.is === 'opinion' ? stats?.[item.options?.[0].id ?? ''] : undefined;
       return ['median', 'total'].flatMap((name) =>
         figures?.[name] === undefined

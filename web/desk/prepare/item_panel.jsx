@@ -4,12 +4,13 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import { QUARTERS } from '../../shared/quarters.js';
 import { Button } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
-import { ConfirmDialog, showDialog } from '../components/dialog.jsx';
+import { ConfirmDialog, confirmDialog, showDialog } from '../components/dialog.jsx';
 import { Menu } from '../components/menu.jsx';
 import { TextList, UserText } from '../components/text.jsx';
 import { openAmendForm } from '../editor/amend_form.jsx';
 import { Conflicts } from '../editor/conflicts.jsx';
 import { wrongWords } from '../editor/mistakes.js';
+import { voteAgainChoices, voteAgainLabel } from '../present/vote_again.js';
 import { hasBallots } from '../state/ui.js';
 import { isSurvey } from '../survey/survey.js';
 import { draftInForce } from '../meeting/vote_rules.jsx';
@@ -38,6 +39,23 @@ export function deleteItem(desk, id) {
       <TextList class="edit-list" texts={dependents.map(({ title }) => title)} />
     </ConfirmDialog>
   ));
+}
+
+/** A copy of a vote that has ballots counts beside it, which is rarely meant. @param {Desk} desk @param {string} id */
+export function askAndDuplicate(desk, id) {
+  const { t, state } = desk,
+    item = state.items[id],
+    choices = item && hasBallots(state, item) ? voteAgainChoices(state, item) : [];
+  if (choices.length === 0) return duplicateItem(desk, id);
+  return void confirmDialog(desk, {
+    name: 'duplicate-vote',
+    title: t('duplicate_vote_title'),
+    text: t('duplicate_vote_text'),
+    actions: [
+      { act: 'duplicate-additional', label: t('duplicate_additional'), run: () => duplicateItem(desk, id) },
+      { act: 'duplicate-instead', label: t('act_vote_again'), tone: 'act', run: () => desk.dialogs.round(item) },
+    ],
+  });
 }
 
 /** @param {Props} props */
@@ -96,6 +114,14 @@ function LockedFields({ item }) {
       {item.method !== 'number' && <TextList class="edit-list" texts={item.options?.map(({ text }) => text)} />}
       <p class="soft small">{t(hasBallots(desk.state, item) ? 'amend_locked' : 'amend_open')}</p>
       <Button act="amend" label={t('amend_title')} icon="pencil" run={() => openAmendForm(desk, item)} />
+      {voteAgainChoices(desk.state, item).length > 0 && (
+        <Button
+          act="round"
+          label={t(voteAgainLabel(desk.state, item))}
+          icon="round"
+          run={() => desk.dialogs.round(item)}
+        />
+      )}
       <ChartField
         method={item.method ?? ''}
         chart={item.chart}
@@ -162,7 +188,7 @@ export function ItemPanel({ draft }) {
           list={[
             { act: 'move-up', label: t('move_up'), icon: 'up', off: is_first, run: move(-1) },
             { act: 'move-down', label: t('move_down'), icon: 'down', off: is_last, run: move(1) },
-            { act: 'duplicate-item', label: t('duplicate_item'), icon: 'copy', run: () => duplicateItem(desk, id) },
+            { act: 'duplicate-item', label: t('duplicate_item'), icon: 'copy', run: () => askAndDuplicate(desk, id) },
             is_convertible && {
               act: 'toggle-questions',
               label: t('qa_slide'),

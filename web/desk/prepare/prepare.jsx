@@ -3,8 +3,7 @@
 import { useLayoutEffect } from 'preact/hooks';
 import { useDesk } from '../components/context.js';
 import { DeckStrip } from '../deck/deck_strip.jsx';
-import { duplicateItem } from './commands.js';
-import { ItemPanel, deleteItem } from './item_panel.jsx';
+import { ItemPanel, askAndDuplicate, deleteItem } from './item_panel.jsx';
 import { Preview } from './preview.jsx';
 import { ItemText } from './text_field.jsx';
 import { AddButtons, Thumbnails } from './thumbnails.jsx';
@@ -22,7 +21,7 @@ function onShortcut(desk, event) {
     in_list = event.target instanceof Element && event.target.matches('.thumb');
   if (shortcut === 'z') void (event.shiftKey ? editor.redo() : editor.undo());
   else if (shortcut === 'y') void editor.redo();
-  else if (shortcut === 'd' && id) duplicateItem(desk, id);
+  else if (shortcut === 'd' && id) askAndDuplicate(desk, id);
   else if (event.key === 'Delete' && in_list && id && !isLocked(state, state.items[id])) deleteItem(desk, id);
   else return;
   event.preventDefault();

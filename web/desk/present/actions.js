@@ -1,11 +1,10 @@
 // Which buttons stand under the question, in which order, with which key: the one natural step first, large, and the few
 // others that make sense now. Pure: descriptions out, the page draws them.
 
-import { isVoid } from '../../shared/annulled.js';
 import { isNumberQuestion } from '../../shared/histogram.js';
 import { isByTables } from '../../shared/projects.js';
 import { asksForReasons } from '../../shared/reasons.js';
-import { standingRound } from '../../shared/result.js';
+import { currentRound, describeRound } from '../../shared/current_round.js';
 import { isWithheld } from '../../shared/result_status.js';
 import { isSealed } from '../../shared/secrecy.js';
 import { tallyOf } from '../../shared/store.js';
@@ -31,6 +30,7 @@ import { canReopen, hasBallots, isArmed, isCarrying, isWritten, roundOf, takesHa
 import { verbOf } from '../state/verbs.js';
 import { hasTooFewToClose, hasTooFewToOpen } from '../state/warnings.js';
 import { stepPastPoll, upcomingStep } from './next_step.js';
+import { voteAgainChoices, voteAgainLabel } from './vote_again.js';
 
 /** The natural step. @param {Desk} desk @param {Item | null} item @returns {ButtonProps | null} */
 export function primary(desk, item) {
@@ -182,7 +182,7 @@ function taking(desk, carry) {
 /** The other steps of a vote. @param {Desk} desk @param {Item | null} item @returns {ButtonProps[]} */
 export function others(desk, item) {
   const { i18n, state, ui, commands, change } = desk;
-  if (item?.kind !== 'vote' || surveyStep(desk)) return [];
+  if (item?.kind !== 'vote' || item.replaced_by || surveyStep(desk)) return [];
   /** @type {ButtonProps[]} */
   const row = [];
   /** @param {string} act @param {string} label @param {ButtonProps['icon']} icon @param {ButtonProps['run']} run @param {Partial<ButtonProps>} [more] */
@@ -197,13 +197,14 @@ export function others(desk, item) {
   if (isCollecting(item, desk.clock())) return [closeNowButton(desk, item)];
   if (isArmed(ui, item, desk.clock()))
     return [{ act: 'cancel-close', label: i18n.t('act_keep_open'), run: () => change({ armed: null }) }];
-  if (item.status === 'open' || (item.status === 'closed' && item.revealed)) {
-    const act = item.revealed ? 'hide' : 'reveal';
-    add(act, i18n.t(verbOf(item, `act_${act}`)), item.revealed ? 'hidden' : 'eye', () => commands.reveal(item), {
+  const { is_public } = describeRound(item);
+  if (item.status === 'open' || is_public) {
+    const act = is_public ? 'hide' : 'reveal';
+    add(act, i18n.t(verbOf(item, `act_${act}`)), is_public ? 'hidden' : 'eye', () => commands.reveal(item), {
       id: 'reveal',
       cap: 'R',
       busy: desk.pending(act, item.id),
-      ...(!item.revealed && isSealed(item) && { off: true, detail: i18n.t('after_closing') }),
+      ...(!is_public && isSealed(item) && { off: true, detail: i18n.t('after_closing') }),
     });
   }
   // The next step is on the main button and is not repeated here.
@@ -223,18 +224,16 @@ export function others(desk, item) {
   else if (
     hasBoard(item) &&
     (item.status === 'closed' || collectsIdeas(item)) &&
-    !isWithheld(tallyOf(state, item.id, standingRound(item)))
+    !isWithheld(tallyOf(state, item.id, currentRound(item)))
   )
     add('sort-ideas', i18n.t('act_sort'), 'stack', () => commands.run('sort'), { cap: 'J' });
+  if (voteAgainChoices(state, item).length > 0)
+    add('round', i18n.t(voteAgainLabel(state, item)), 'round', () => desk.dialogs.round(item));
   if (item.status !== 'closed' || isSurvey(state)) return row;
-  const is_tracked = hasProgress(state, item),
-    busy = desk.pending('open', item.id);
-  if (canReopen(item) && !is_tracked)
+  const busy = desk.pending('open', item.id);
+  if (canReopen(item) && !hasProgress(state, item))
     add('open-again', i18n.t(verbOf(item, 'open_again')), 'play', () => reopen(desk, item), { busy });
-  // A new round starts with empty sheets, so group work has it only when it cannot be continued.
-  if (!is_tracked && (!isByTables(item) || !canReopen(item)))
-    add('round', i18n.t('act_round'), 'round', () => desk.dialogs.round(item));
-  if (next !== 'carry' && !item.runoff_of && outcomesOf(state, item, standingRound(item)).outcomes.length > 1)
+  if (next !== 'carry' && !item.runoff_of && outcomesOf(state, item, currentRound(item)).outcomes.length > 1)
     row.splice(tiedIn(state, item).length > 0 ? 0 : row.length, 0, {
       act: 'carry',
       label: carryLabel(desk, item),
@@ -290,16 +289,12 @@ export function roundActs(desk, item, round) {
   if (!record || record.status === 'waiting') return [change];
   /** @type {ButtonProps[]} */
   const acts = [];
-  const show = () => commands.show(item, 'item', round),
-    choose = async () => {
-      const { done } = await desk.perform({ do: 'stands', item: item.id, round }),
-        { stage, items } = desk.state;
-      if (done && stage.item === item.id && items[item.id]?.status !== 'open') await show();
-    };
-  if (round !== standingRound(item))
-    acts.push({ act: 'show-round', label: i18n.t('show_round', { n: round }), icon: 'wall', run: show });
-  if (record.status === 'closed' && record.ballots > 0 && !isVoid(item, round) && item.stands !== round)
-    acts.push({ ...explained('stands', 'check', choose), busy: desk.pending('stands', item.id) });
+  if (item.replaced_by) return [];
+  // An earlier round can be projected during a discussion, until the next one opens.
+  if (round !== currentRound(item) && item.status !== 'open') {
+    const run = () => commands.show(item, 'item', round);
+    acts.push({ act: 'show-round', label: i18n.t('show_round', { n: round }), icon: 'wall', run });
+  }
   acts.push(change);
   if (isNumberQuestion(item) && record.status === 'closed' && record.ballots > 0)
     acts.push(explained('limit', 'warn', () => dialogs.typingErrors(item)));

@@ -3,9 +3,12 @@
 import { stockMessage } from '../editor/stock_texts.js';
 import { askOrThrow } from '../state/ask.js';
 
+/** @param {Desk} desk @param {string} key of a message @returns {T} */
+export const stockReason = ({ state }, key) =>
+  Object.fromEntries(
+    (state.workshop?.languages ?? []).map((lang) => [lang, stockMessage(lang, key) ?? stockMessage('en', key)]),
+  );
+
 /** @param {Desk} desk @param {Item} item @param {string} reason the key of a message */
-export function annulRound(desk, { id, round }, reason) {
-  const languages = desk.state.workshop?.languages ?? [],
-    texts = languages.map((lang) => [lang, stockMessage(lang, reason) ?? stockMessage('en', reason)]);
-  return askOrThrow(desk, { do: 'void', item: id, round, text: Object.fromEntries(texts) });
-}
+export const annulRound = (desk, { id, round }, reason) =>
+  askOrThrow(desk, { do: 'void', item: id, round, text: stockReason(desk, reason) });

@@ -1,6 +1,6 @@
 // The next step in one large button that never moves, and the other steps beside it.
 
-import { standingRound } from '../../shared/result.js';
+import { currentRound } from '../../shared/current_round.js';
 import { Button, Buttons, IconButton } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { Menu } from '../components/menu.jsx';
@@ -24,13 +24,13 @@ export function Controls({ item, offers_details }) {
     round = viewedRound(item, ui);
   /** @param {ButtonProps} button */
   const withRound = (button) =>
-    IGNORE_VIEWED_ROUND.includes(button.act) && round !== standingRound(item)
-      ? { ...button, label: `${button.label} · ${t('round', { n: standingRound(item) })}` }
+    IGNORE_VIEWED_ROUND.includes(button.act) && round !== currentRound(item)
+      ? { ...button, label: `${button.label} · ${t('round', { n: currentRound(item) })}` }
       : button;
   /** @type {ButtonProps} */
   const show_current = {
     act: 'show-current-round',
-    label: t('show_round', { n: standingRound(item) }),
+    label: t('show_round', { n: currentRound(item) }),
     icon: 'wall',
     run: () => desk.commands.show(item),
   };

@@ -3,7 +3,7 @@
 import { isByTables } from '../../shared/projects.js';
 import { roleOf } from '../../shared/purpose.js';
 import { asksForReasons } from '../../shared/reasons.js';
-import { standingRound } from '../../shared/result.js';
+import { describeRound } from '../../shared/current_round.js';
 import { isCards } from '../../shared/stacks.js';
 import { itemsInOrder } from '../../shared/store.js';
 import { isToCarry } from '../ideas/carry.js';
@@ -72,8 +72,8 @@ export function upcomingStep(state, ui, item) {
     if (item.status === 'waiting') return day.begin(item);
     if (item.status === 'open')
       return (needsOwnClose(state, item) ? null : stepPastPoll(state, ui, item)) ?? { do: 'close', item: item.id };
-    // A later round that changed nothing has nothing to show.
-    if (!item.revealed && standingRound(item) === item.round) return { do: 'reveal', item: item.id };
+    if (item.replaced_by) return show(state.items[item.replaced_by]);
+    if (!describeRound(item).is_public) return { do: 'reveal', item: item.id };
   }
   if (!is_shown) return show(item);
   // The sample does not stop at each project or reason, so that it stays short.
@@ -163,7 +163,7 @@ function createDay(state, passed) {
 
   /** Whether the agenda stops at it in turn. A vote that waits for a later one comes after that. @param {Item} item */
   function isInTurn(item) {
-    if (isPassedBy(state, item) || lacksOptions(item)) return false;
+    if (item.replaced_by || isPassedBy(state, item) || lacksOptions(item)) return false;
     if (item.runoff_of) return isRunoffDue(state, item);
     if (!isWaitingForOptions(item)) return true;
     const source = sourceOf(state, item);
@@ -221,7 +221,7 @@ export function itemsBeforeQuickQuestion(state, ui, current) {
   if (!item) return [];
   const is_finished =
     item.kind === 'vote'
-      ? item.status === 'closed' && item.revealed && !createDay(state, ui.passed).followUp(item)
+      ? item.status === 'closed' && describeRound(item).is_public && !createDay(state, ui.passed).followUp(item)
       : state.stage.item !== null;
   return state.order.slice(0, state.order.indexOf(item.id) + (is_finished ? 1 : 0));
 }

@@ -1,5 +1,6 @@
 // The ways in which the facilitator asks for reasons: a dialog for any vote, and an offer under a result.
 
+import { describeRound } from '../../shared/current_round.js';
 import { useState } from 'preact/hooks';
 import { randomId } from '../../shared/random_id.js';
 import { Banner } from '../components/banner.jsx';
@@ -99,7 +100,7 @@ export function ReasonsOffer({ item }) {
   if (!close) {
     const ask = { act: 'reasons-optional', label: t('reasons_ask'), run: () => desk.dialogs.reasons(item) };
     const request = optionalRequest(state, item);
-    return item.revealed && request && isPassedBy(state, request) ? (
+    return describeRound(item).is_public && request && isPassedBy(state, request) ? (
       <Banner data-part="reasons-offer" text={t('reasons_offer')} list={[ask, dismiss]} />
     ) : null;
   }

@@ -1,5 +1,6 @@
 // An item's title, state and rules.
 
+import { describeRound } from '../../shared/current_round.js';
 import { batchSizeOf } from '../../shared/batches.js';
 import { isByTables } from '../../shared/projects.js';
 import { tooFewAnswersText } from '../../shared/result_status.js';
@@ -12,7 +13,6 @@ import { Chip, Note, UserText } from '../components/text.jsx';
 import { displayOf } from '../editor/result_display.js';
 import { waitsWords } from '../ideas/carry.js';
 import { rareWeights } from '../state/rare_weights.js';
-import { roundStatus, wasNeverRevealed } from '../state/ui.js';
 import { verbOf } from '../state/verbs.js';
 import { warningFor } from '../state/warnings.js';
 import { isSurvey } from '../survey/survey.js';
@@ -22,16 +22,16 @@ export function ItemHeading({ item, round }) {
   const { t, i18n, state, clock } = useDesk();
   const title = <UserText as="h2" class="question" text={item.title} />;
   if (item.kind !== 'vote') return <div class="now-head stack gap-1">{title}</div>;
-  const status = roundStatus(item, round),
+  const { status, is_public: is_seen } = describeRound(item, round),
     left = item.status === 'open' && item.ends !== undefined && !isSurvey(state) ? item.ends - clock() : null,
-    display = status === 'open' && item.revealed && displayOf({ ...item, results: 'live' }, state.workshop),
+    display = status === 'open' && is_seen && displayOf({ ...item, results: 'live' }, state.workshop),
     seen =
       display === 'batches'
         ? 'results_in_batches'
         : display === 'at_close'
           ? 'results_at_close'
-          : verbOf(item, item.revealed ? 'results_seen' : 'results_unseen');
-  const is_public = item.secrecy === 'named' || isByTables(item) || (item.status === 'closed' && item.revealed),
+          : verbOf(item, is_seen ? 'results_seen' : 'results_unseen');
+  const is_public = item.secrecy === 'named' || isByTables(item) || (status === 'closed' && is_seen),
     rare = is_public || warningFor(state, item, false)?.kind === 'live_weight' ? [] : rareWeights(state, item),
     groups = joinFacts(...rare.map(({ name }) => i18n.pick(name).text));
   const too_few = status !== 'waiting' && tooFewAnswersText(i18n, state, item, tallyOf(state, item.id, round));
@@ -56,17 +56,14 @@ export function ItemHeading({ item, round }) {
           />
         )}
         {round > 1 && round === item.round && <Chip text={t('round', { n: round })} />}
-        {status !== 'waiting' && (round === item.round || too_few) && (
+        {status !== 'waiting' && (
           <Chip
-            data-seen={item.revealed || undefined}
+            data-seen={is_seen || undefined}
             text={too_few || t(seen, { first: 2 * batchSizeOf(state.workshop, item) })}
           />
         )}
         <span class="rule soft small">{joinFacts(...ruleParts(i18n, item), waitsWords(i18n, state, item))}</span>
       </p>
-      {wasNeverRevealed(item, round) && (
-        <Note class="sealed" data-part="never-revealed" text={t('round_never_revealed')} />
-      )}
       {groups && <Note class="sealed" data-part="weights" text={t('rare_weights', { groups })} />}
     </div>
   );

@@ -17,6 +17,7 @@ import { currentItem, viewedRound } from '../state/ui.js';
 import { chartButtons } from './chart_buttons.js';
 import { HeadCount } from './head_count.jsx';
 import { ItemHeading } from './item_heading.jsx';
+import { RivalPriorities } from './rival_priorities.jsx';
 import { RoleField } from './role_field.jsx';
 import { VoteResult } from './vote_result.jsx';
 
@@ -30,7 +31,8 @@ export function Results() {
   const desk = useDesk(),
     { t, state, ui } = desk,
     current = currentItem(state, ui),
-    item = current && hasResult(current) ? current : itemsInOrder(state).find(hasResult);
+    item =
+      current && hasResult(current) ? current : itemsInOrder(state).find((one) => hasResult(one) && !one.replaced_by);
   const round = item ? viewedRound(item, ui) : 1,
     by_group = ui.cut === 'groups' && !!item?.options?.length && !!tallyOf(state, item.id, round)?.groups?.length,
     shown = { item: /** @type {Item} */ (item), round, by_group },
@@ -69,6 +71,7 @@ function Downloads() {
       <h2 id="downloads" class="side-title">
         {t('take_home')}
       </h2>
+      <RivalPriorities />
       <DownloadList i18n={desk.i18n} state={state} downloads={consoleDownloads(desk)}>
         <ExternalLink act="all-results" label={t('verify_results')} href={nearby(state.pages?.records)} />
         <HeadCount />

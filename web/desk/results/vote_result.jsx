@@ -1,6 +1,7 @@
 // A vote's result for the facilitator, also while the room cannot see it. A switch hides it, because a laptop is often mirrored
 // to the projector by mistake.
 
+import { describeRound } from '../../shared/current_round.js';
 import { asItStands } from '../../shared/annulled.js';
 import { categoriesOf } from '../../shared/categories.js';
 import { isRanked } from '../../shared/chart_model.js';
@@ -25,7 +26,7 @@ import { CategoryBoard } from '../ideas/category_board.jsx';
 import { HiddenTexts } from '../ideas/hidden_texts.jsx';
 import { Ideas } from '../ideas/ideas.jsx';
 import { ProjectGrid } from '../projects/grid.jsx';
-import { roundOf, roundStatus, viewedRound } from '../state/ui.js';
+import { roundOf, viewedRound } from '../state/ui.js';
 import { Bars, GroupTable, ResultTables } from './tables.jsx';
 
 const EXPLAINED = /** @type {const} */ (['decided', 'margin', 'tie', 'robust', 'equal', 'how']);
@@ -38,9 +39,8 @@ export function VoteResult({ item: planned, tools = [] }) {
     tally = tallyOf(state, item.id, round),
     result = tally?.result,
     record = roundOf(item, round);
-  const status = record?.status ?? roundStatus(item, round),
-    final = status === 'closed',
-    check = record?.check ?? (round === item.round ? item.check : undefined);
+  const { status, check } = describeRound(item, round),
+    final = status === 'closed';
   const is_counted = (result?.turnout.ballots ?? 0) > 0 && !isWithheld(tally),
     by_tables = isByTables(item),
     has_grid = by_tables && status !== 'waiting',
@@ -127,7 +127,7 @@ export function VoteResult({ item: planned, tools = [] }) {
           remarksOf(i18n, item, result).map(({ key, tone, text }) => (
             <Note key={key} class="remark soft" data-tone={tone} text={text} />
           ))}
-        {check !== undefined && showsCheckCode(item) && (
+        {check !== null && showsCheckCode(item) && (
           <p class="check-code soft">
             {t('check')} <bdi class="code">{check}</bdi>
           </p>

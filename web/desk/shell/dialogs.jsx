@@ -10,14 +10,13 @@ import { checkThosePresent } from '../meeting/present_check.js';
 import { askAboutPiles, askForPaperOnly, openTeller } from '../paper/dialogs.jsx';
 import { PrintBallotsDialog } from '../paper/print_dialog.jsx';
 import { addVote, editCosts, editItem } from '../prepare/commands.js';
-import { reopen } from '../present/actions.js';
 import { AnnulDialog } from '../present/annul_dialog.jsx';
 import { TypingErrorsDialog } from '../present/typing_errors_dialog.jsx';
+import { VoteAgainDialog } from '../present/vote_again_dialog.jsx';
 import { AskReasonsDialog } from '../reasons/ask.jsx';
 import { wouldOrphan } from '../projects/progress.js';
 import { openRepeatDialog } from '../projects/repeat_dialog.jsx';
-import { canReopen, isWritten, roundOf } from '../state/ui.js';
-import { verbOf } from '../state/verbs.js';
+import { roundOf } from '../state/ui.js';
 import { EndDialog, StartDialog } from '../survey/survey_dialogs.jsx';
 import { openUseDialog } from '../survey/use_dialog.jsx';
 import { ShortcutsDialog } from './shortcuts_dialog.jsx';
@@ -82,29 +81,6 @@ export function createDialogs(desk) {
         ],
       });
     }),
-    round: keepingPlan((item) =>
-      confirmDialog(desk, {
-        name: 'round',
-        title: t('round_title', { n: item.round + 1 }),
-        text:
-          t(isWritten(item) ? 'round_text_written' : 'round_text', { n: item.round }) +
-          (item.secrecy === 'secret' ? ` ${t('round_secret_warning')}` : ''),
-        actions: [
-          {
-            act: 'round-sure',
-            label: t('round_sure'),
-            tone: isWritten(item) ? 'plain' : 'act',
-            run: () => newRound(item),
-          },
-          isWritten(item) &&
-            canReopen(item) && {
-              act: 'reopen-sure',
-              label: t(verbOf(item, 'open_again')),
-              tone: 'act',
-              run: () => void reopen(desk, item),
-            },
-        ],
-      }),
-    ),
+    round: keepingPlan((item) => showDialog(desk, () => <VoteAgainDialog item={item} />)),
   };
 }

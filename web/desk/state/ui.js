@@ -3,7 +3,7 @@
 
 import { isVoid } from '../../shared/annulled.js';
 import { isByTables } from '../../shared/projects.js';
-import { standingRound } from '../../shared/result.js';
+import { currentRound } from '../../shared/current_round.js';
 import { NOTHING_SEEN } from '../../shared/seen.js';
 import { itemsInOrder, tallyOf } from '../../shared/store.js';
 
@@ -90,24 +90,15 @@ export const QUESTIONS_PANE = { pane: 'room', side: 'questions' };
 export function viewedRound(item, ui) {
   return ui.round !== null && (item.rounds ?? []).some((round) => round.round === ui.round)
     ? ui.round
-    : standingRound(item);
+    : currentRound(item);
 }
 
 /** The turnout stays live while the facilitator looks at an earlier result. @param {Item} item @param {Ui} ui */
 export const turnoutRound = (item, ui) => (item.status === 'closed' ? viewedRound(item, ui) : item.round);
 
-/** Whether the projector is on a round of this item that is neither the latest nor the official one. @param {State} state @param {Item} item */
+/** Whether the projector is on a round of this item other than the current one. @param {State} state @param {Item} item */
 export const projectsOldRound = ({ stage }, item) =>
-  stage.item === item.id && ![item.round, standingRound(item)].includes(stage.round ?? item.round);
-
-/** Revealing an empty round reveals the official one in its place, without setting its `seen`. @param {Item} item @param {number} round */
-export const wasNeverRevealed = (item, round) =>
-  round < item.round &&
-  !isByTables(item) &&
-  !item.rounds?.some((one) => one.seen && (one.round === round || (one.round > round && one.ballots === 0)));
-
-/** Only an item's latest round can be waiting or open. @param {Item} item @param {number} round */
-export const roundStatus = (item, round) => (round === item.round ? item.status : 'closed');
+  stage.item === item.id && !!stage.round && stage.round !== currentRound(item);
 
 /** People write in it, ideas or projects, and nobody votes. @param {Item} item */
 export const isWritten = (item) => item.form?.ballot === 'texts' || isByTables(item);
@@ -140,7 +131,7 @@ export function isArmed(ui, item, now) {
 export const isCarrying = (state, ui) => ui.carry !== null && currentItem(state, ui)?.id === ui.carry.item;
 
 /** Names an outcome that was not wanted on the next ballot. @param {Item} item */
-export const outcomeKey = (item) => `${item.id}/${standingRound(item)}`;
+export const outcomeKey = (item) => `${item.id}/${currentRound(item)}`;
 
 /** With voting cards, the cards decide who can vote. A lock that is already set can be lifted. @param {State} state */
 export const canLock = ({ workshop, room }) => workshop?.admission !== 'cards' || room.locked === true;

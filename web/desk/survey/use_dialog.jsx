@@ -1,7 +1,7 @@
 // "Use in a workshop": chooses options and ideas from a survey's results, and downloads or creates the workshop's agenda.
 
 import { useRef, useState } from 'preact/hooks';
-import { standingRound } from '../../shared/result.js';
+import { currentRound } from '../../shared/current_round.js';
 import { saveFile } from '../../shared/save_file.js';
 import { useDesk } from '../components/context.js';
 import { ConfirmDialog, showDialog } from '../components/dialog.jsx';
@@ -21,7 +21,7 @@ import { surveySources, workshopAgenda } from './workshop_agenda.js';
 export function openUseDialog(desk) {
   const { state } = desk,
     sources = surveySources(state);
-  if (surveyQuestions(state).some((item) => isCut(state, { item: item.id, round: standingRound(item) })))
+  if (surveyQuestions(state).some((item) => isCut(state, { item: item.id, round: currentRound(item) })))
     desk.notices.refuse(desk.t('whole_coming'));
   else showDialog(desk, () => <UseDialog sources={sources} />);
 }

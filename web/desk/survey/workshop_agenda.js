@@ -1,6 +1,6 @@
 // Turns a survey's results into the agenda of a new workshop. The options have no `from`, because their source is another log. Pure.
 
-import { standingRound } from '../../shared/result.js';
+import { currentRound } from '../../shared/current_round.js';
 import { isWithheld } from '../../shared/result_status.js';
 import { tallyOf } from '../../shared/store.js';
 import { agendaFields } from '../editor/head_draft.js';
@@ -13,8 +13,8 @@ import { surveyQuestions } from './survey.js';
 /** The questions that give at least two options or ideas, best first. @param {State} state @returns {Source[]} */
 export const surveySources = (state) =>
   surveyQuestions(state)
-    .filter((item) => !isWithheld(tallyOf(state, item.id, standingRound(item))))
-    .map((item) => ({ item, outcomes: outcomesOf(state, item, standingRound(item)).outcomes }))
+    .filter((item) => !isWithheld(tallyOf(state, item.id, currentRound(item))))
+    .map((item) => ({ item, outcomes: outcomesOf(state, item, currentRound(item)).outcomes }))
     .filter(({ outcomes }) => outcomes.length >= 2);
 
 /**

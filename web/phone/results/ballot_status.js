@@ -28,7 +28,7 @@ export function standingIn(voting, state, item, round) {
  */
 export const missedOf = (state, voting) =>
   itemsInOrder(state)
-    .filter(({ kind }) => kind === 'vote')
+    .filter(({ kind, replaced_by }) => kind === 'vote' && !replaced_by)
     .flatMap((item) =>
       Array.from({ length: item.round - Number(item.status !== 'closed') }, (_, at) => ({ ...item, round: at + 1 })),
     )

@@ -2,7 +2,7 @@
 // button and a reload work.
 
 import { el, keyed, setShown, setText, setWords } from '../../shared/dom.js';
-import { standingRound } from '../../shared/result.js';
+import { currentRound, describeRound } from '../../shared/current_round.js';
 import { buttonElement } from '../dock.js';
 import { tablet } from '../identity.js';
 import { createResultsView } from './view.js';
@@ -74,12 +74,12 @@ function createEarlierResult(context, id) {
     /** @param {import('../../shared/store.js').State} state @param {unknown} _ @param {{now: number, local: number}} clock */
     update(state, _, clock) {
       const item = state.items[id],
-        is_shown = item?.status === 'closed' && item.revealed;
+        is_shown = item?.status === 'closed' && describeRound(item).is_public;
       setText(back, i18n.t('history_all'));
       setText(note, i18n.t(item || !session.asks ? 'history_hidden' : 'late'));
       setShown(note, !is_shown);
       setShown(result.root, is_shown);
-      if (is_shown) result.update(state, { name: 'results', item, round: standingRound(item) }, clock);
+      if (is_shown) result.update(state, { name: 'results', item, round: currentRound(item) }, clock);
     },
   };
 }

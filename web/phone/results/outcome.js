@@ -1,6 +1,7 @@
 // Results on the phone: what was decided, the picture of the wall made small with my own choice marked, how many took part, and the
 // codes by which the round and my ballot can be found in the log.
 
+import { describeRound } from '../../shared/current_round.js';
 import { asItStands, isVoid } from '../../shared/annulled.js';
 import { isBatched } from '../../shared/batches.js';
 import { chartOf, isRanked } from '../../shared/chart_model.js';
@@ -87,7 +88,7 @@ export function createResults(context) {
         received = tallyOf(state, item.id, round),
         final = round < item.round || item.status === 'closed',
         tally = received && !final && isBatched(state, item) ? withoutEmptyResult(received) : received;
-      const result = item.revealed || round < item.round ? tally?.result : undefined;
+      const result = describeRound(item, round).is_public ? tally?.result : undefined;
       notices.update(item, round);
       decision.update(item, !hasVerdict(item, tally) || result?.sheets || !result ? null : tally); // among ideas and projects nothing is decided
       const pending = pendingText(i18n, state, item, tally);

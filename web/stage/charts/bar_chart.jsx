@@ -103,7 +103,7 @@ export function BarChart({ told, before, box, numbered, top }) {
     low = Math.min(0, ...all.flatMap(({ length, previous }) => [length, previous]));
   const notes = [
     ...(chart.base === undefined && chart.unit !== 'points' ? [unitText(i18n, chart)] : []),
-    ...(before ? [i18n.t('bars_before', { n: before.round })] : []),
+    ...(before ? [i18n.t('bars_before', { n: before.round, ballots: i18n.t('ballots', { n: before.ballots }) })] : []),
   ];
   const legend = layoutLegend(
       [...remarks.map((text) => ({ text, strong: true })), ...notes.map((text) => ({ text }))],

@@ -34,7 +34,10 @@ const AXIS_HEIGHT = 40;
  */
 function ScaleRows({ told, before, box, numbered, kind, legend: entries, column, ticks, children }) {
   const { i18n, measure, code } = useProjector();
-  const compared = before && column ? [{ text: i18n.t('bars_before', { n: before.round }) }] : [],
+  const compared =
+      before && column
+        ? [{ text: i18n.t('bars_before', { n: before.round, ballots: i18n.t('ballots', { n: before.ballots }) }) }]
+        : [],
     remarks = remarkTexts(i18n, told.item, told.result, told.chart).map((text) => ({ text, strong: true })),
     legend = layoutLegend([...remarks, ...entries, ...compared], box.width, measure),
     y = legend.height + AXIS_HEIGHT;

@@ -1,6 +1,6 @@
 import { noticesOf } from '../../shared/notices.js';
 import { useProjector } from '../context.js';
-import { openRoundText, shortVerdictOf, standingOf } from '../heading.js';
+import { openRoundText, shortVerdictOf } from '../heading.js';
 import { secondOf } from '../texts.js';
 import { UserText } from './user_text.jsx';
 
@@ -21,7 +21,6 @@ export function Heading({ scene, state, title = scene.item?.title, brief = false
     verdict = brief ? null : shortVerdictOf(i18n, scene),
     second = brief || verdict ? null : secondOf(title, words.lang, state.workshop?.languages ?? []),
     lacks_quorum = scene.item?.in_favour && scene.tally?.result?.decision?.is === 'no-quorum',
-    official = standingOf(i18n, scene),
     open_round = openRoundText(i18n, scene),
     notices = noticesOf(i18n, scene.item, scene.round);
   return (
@@ -45,7 +44,6 @@ export function Heading({ scene, state, title = scene.item?.title, brief = false
           <UserText words={second} />
         </p>
       )}
-      {official && <p class="verdict-note">{official}</p>}
       {children}
       {notices.length > 0 && (
         <ul class="annulled">

@@ -45,6 +45,7 @@ export function tell({ item, tally, final }, i18n, sorted) {
     i18n,
     final,
     round: tally.round,
+    ballots: tally.ballots,
     params: item.params ?? {},
     /** What a listing is of, so that another round starts at its first page. */
     key: `${item.id}/${tally.round}`,

@@ -2,7 +2,6 @@
 
 import { useState } from 'preact/hooks';
 
-import { isVoid } from '../../shared/annulled.js';
 import { isNumberQuestion } from '../../shared/histogram.js';
 import { imageUrl } from '../../shared/images.js';
 import { isPaperOnly } from '../../shared/paper.js';
@@ -93,7 +92,7 @@ function Options({ options, numbered }) {
 /** Only a round that is about to be revealed promises results. @param {import('../../shared/i18n.js').I18n} i18n @param {ViewProps} props @param {import('../../shared/wire.js').Item} item */
 function closedText(i18n, { state, scene }, item) {
   if (staysHidden(state, item, scene.tally)) return i18n.t('stays_hidden');
-  return i18n.t(scene.earlier || isVoid(item, item.round) ? 'history_hidden' : 'closed_hidden');
+  return i18n.t(scene.awaits_reveal ? 'closed_hidden' : 'history_hidden');
 }
 
 /** @param {ViewProps} props */

@@ -8,7 +8,7 @@ import { adoptedBy } from '../../shared/chart_model.js';
 import { missingWords, turnoutOf, turnoutWords } from '../../desk/state/turnout.js';
 import { createI18n } from '../../shared/i18n.js';
 import { barsOf } from '../../shared/in_words.js';
-import { standingRound } from '../../shared/result.js';
+import { currentRound } from '../../shared/current_round.js';
 import { ruleParts } from '../../shared/rules.js';
 import { tablesOf, toneOf, verdictText } from '../../shared/sheet.js';
 import { forms } from './forms.js';
@@ -119,9 +119,9 @@ test('who lost to an equal is told beside the option, and tables have a line for
 });
 
 test('the round that stands is that of the item, and the current one while it goes on', () => {
-  assert.equal(standingRound(vote({ round: 2, stands: 1 })), 1);
-  assert.equal(standingRound(vote({ round: 2, stands: 1, status: 'open' })), 2);
-  assert.equal(standingRound(vote({ round: 1 })), 1, 'nothing stands yet');
+  assert.equal(currentRound(vote({ round: 2, stands: 1 })), 1);
+  assert.equal(currentRound(vote({ round: 2, stands: 1, status: 'open' })), 2);
+  assert.equal(currentRound(vote({ round: 1 })), 1, 'nothing stands yet');
 });
 
 test('turnout is of those who are here while voting is open, and fixed afterwards; never more votes than people', () => {

@@ -41,6 +41,7 @@ export function createModelServer(agenda, code) {
     if (item.kind !== 'vote') return definition;
     const rounds = item.rounds.map((round) => ({
       ...{ round: round.round, status: round.status, ballots: ballotsOf(round), check: round.check },
+      public: round.is_revealed,
       ...{
         void: round.void,
         void_options: Object.fromEntries(round.void_options),
@@ -58,6 +59,7 @@ export function createModelServer(agenda, code) {
       ...{ params: {}, ...definition, options, rounds, round, status, check },
       ...{ form: forms[item.method], decides: decides(item), settled: book.settled.has(item.id) },
       ...{ revealed: item.rounds.at(-1).is_revealed ?? false, stands: officialRound(item)?.round },
+      current: status === 'closed' ? (officialRound(item)?.round ?? round) : round,
       covered: [...item.hidden].map((word) => ({ word })),
     };
   }

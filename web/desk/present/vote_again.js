@@ -1,0 +1,95 @@
+// The choices of "Vote again", and the commands that record each. Pure.
+
+import { isNumberQuestion } from '../../shared/histogram.js';
+import { isByTables } from '../../shared/projects.js';
+import { randomId } from '../../shared/random_id.js';
+import { hasCosts } from '../editor/catalogue.js';
+import { randomSuffix, withIds } from '../editor/ids.js';
+import { definitionOf } from '../editor/item_definition.js';
+import { fittedParams } from '../ideas/carry.js';
+import { isAnnulled } from '../ideas/source_changes.js';
+import { hasProgress } from '../projects/progress.js';
+import { canReopen, hasBallots } from '../state/ui.js';
+
+/** @typedef {import('../../shared/wire.js').Option} Option */
+/** @typedef {'test' | 'options' | 'round'} Choice */
+
+/** A budget's options need costs, and those of a motion, a runoff or a review are fixed. @param {State} state @param {Item} item */
+const hasEditableList = (state, item) =>
+  !!item.options?.length &&
+  !(item.in_favour || item.runoff_of || state.workshop?.review_of) &&
+  !(isByTables(item) || isNumberQuestion(item) || (item.form && hasCosts(item.form)));
+
+/** @param {State} state @param {Item} item @returns {Choice[]} none if the vote cannot be repeated now */
+export function voteAgainChoices(state, item) {
+  if (item.kind !== 'vote' || item.replaced_by || state.workshop?.self_paced || hasProgress(state, item)) return [];
+  // A new round starts with empty sheets, so group work has one only when it cannot be continued.
+  if (isByTables(item)) return item.status === 'closed' && !canReopen(item) ? ['round'] : [];
+  const latest = item.rounds?.[item.round - 1],
+    has_result_to_annul = !!latest?.ballots && latest.void === undefined;
+  /** @type {Record<Choice, boolean>} */
+  const offered = {
+    test: has_result_to_annul,
+    options: hasEditableList(state, item) && (hasBallots(state, item) || item.status === 'open'),
+    round: item.status === 'closed',
+  };
+  return /** @type {Choice[]} */ (Object.keys(offered)).filter((choice) => offered[choice]);
+}
+
+/** An open vote without ballots is edited instead. @param {State} state @param {Item} item */
+export const voteAgainLabel = (state, item) =>
+  item.status === 'open' && !hasBallots(state, item) ? 'again_edit' : 'act_vote_again';
+
+/** A motion or an election is annulled only with a reason that somebody typed. @param {Item} item */
+export const needsTypedReason = ({ in_favour, role, params }) =>
+  !!in_favour || role === 'election' || params?.quorum !== undefined || params?.majority !== undefined;
+
+/** @param {string} text */
+export const asLine = (text) => text.replace(/\s+/gu, ' ').trim();
+
+/**
+ * The vote with another list of options. An unchanged line keeps its option's id, translations and image.
+ * @param {State} state @param {Item} item @param {string[]} lines distinct @param {(text: T) => string} textOf
+ * @returns {Record<string, any>} a definition with a new id, which `replace` ignores
+ */
+export function withOptionLines(state, item, lines, textOf) {
+  const old = item.options ?? [];
+  /** @param {string} line @returns {Partial<Option>} */
+  function optionOf(line) {
+    const kept = old.find(({ text }) => asLine(textOf(text)) === line),
+      from = kept?.from?.filter((source) => !isAnnulled(state, source));
+    return kept ? { ...kept, from: from?.length ? from : undefined } : { text: line };
+  }
+  const options = withIds(lines.map(optionOf), old, 'o', randomSuffix());
+  /** @template Value @param {Record<string, Value> | undefined} by_path */
+  const withoutRemoved = (by_path) =>
+    by_path &&
+    Object.fromEntries(
+      Object.entries(by_path).filter(
+        ([path]) => !path.startsWith('options/') || options.some(({ id }) => path.startsWith(`options/${id}/`)),
+      ),
+    );
+  const changes = {
+    id: `vote-${randomId().slice(0, 8)}`,
+    params: fittedParams(item, options.length),
+    outdated: withoutRemoved(item.outdated),
+    originals: withoutRemoved(item.originals),
+  };
+  return { ...definitionOf(item, changes), options };
+}
+
+/** The command that annuls the latest round and adds the next one. @param {Item} item @param {T} reason @returns {Act} */
+export const repeatCommand = ({ id, round }, reason) => ({ do: 'void', item: id, round, text: reason, then: 'repeat' });
+
+/**
+ * The commands that put another ballot in a vote's place. A vote without ballots has nothing to annul, and is edited.
+ * @param {State} state @param {Item} item @param {Record<string, any>} what @param {T} reason @returns {Act[]}
+ */
+export function replacementCommands(state, item, what, reason) {
+  if (hasBallots(state, item))
+    return [{ do: 'void', item: item.id, round: item.round, text: reason, then: 'replace', what }];
+  return [
+    { do: 'close', item: item.id },
+    { do: 'replace', item: item.id, what },
+  ];
+}
