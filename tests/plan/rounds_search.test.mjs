@@ -1,0 +1,115 @@
+// Searches every sequence of actions on a vote, merging equal states, and checks the screens and documents of each state.
+// SAWT_DEPTH limits the length of a sequence. SAWT_FULL=1 searches until no new state appears.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { isDeepStrictEqual } from 'node:util';
+
+import { itemsInOrder, tallyOf } from '../../web/shared/store.js';
+import { Server } from '../support/server.mjs';
+import { until } from '../support/until.mjs';
+import { movesOf } from './rounds/moves.mjs';
+import { documentRules, screenRules, screensOf } from './rounds/rules.mjs';
+import { SCENARIOS } from './rounds/scenarios.mjs';
+import { consoleOf, openSession } from './rounds/session.mjs';
+
+const { SAWT_DEPTH, SAWT_FULL, SAWT_SHORT } = process.env;
+const DEPTH = Number(SAWT_DEPTH ?? (SAWT_FULL === '1' ? Infinity : SAWT_SHORT === '1' ? 5 : 8));
+
+/** A server admits only so many new workshops from one address in a minute. */
+const WORKSHOPS_PER_SERVER = 48;
+const WORKSHOPS_AT_ONCE = 8;
+
+/** Equal for states from which the same things can happen. Of a replaced vote, only its existence matters. */
+function keyOf({ state, steps }) {
+  const votes = itemsInOrder(state).filter(({ kind, replaced_by }) => kind === 'vote' && !replaced_by);
+  const describe = (vote) => [
+    vote.rounds.map((round) => [round.status, round.ballots, round.void !== undefined, round.public, round.official]),
+    vote.rounds.map(({ round }) => tallyOf(state, vote.id, round)?.result?.decision?.is),
+    steps.findLast((step) => step.do === 'stands' && step.item === vote.id)?.round,
+    !!vote.replaces,
+  ];
+  return JSON.stringify([votes.map(describe), state.order.indexOf(state.stage.item), state.stage.round]);
+}
+
+/** Tallies follow a ballot with a delay, so a page that stayed open may need a moment to catch up. */
+async function differsFromFreshPages(session) {
+  const [fresh_stage, fresh_phone] = await session.freshStates(),
+    fresh = screensOf(fresh_stage, fresh_phone),
+    hasCaughtUp = () => isDeepStrictEqual(screensOf(session.stage.state, session.phone.state), fresh);
+  const differs = await until('the open pages catch up', hasCaughtUp, { timeoutMs: 3000 }).then(
+    () => false,
+    () => true,
+  );
+  return { differs, stage: fresh_stage, phone: fresh_phone };
+}
+
+/** Makes one move from a known state, and returns the state that it leads to with the rules that it breaks. */
+async function visit(ready, scenario, from, move_name, known) {
+  const session = await openSession(ready, scenario.agenda, from.steps),
+    acting = consoleOf(session.desk, session.send);
+  try {
+    await session.desk.reload();
+    if (move_name) await movesOf(acting, scenario).get(move_name)(acting, session);
+    await acting.idle();
+    const { steps } = session,
+      state = await session.desk.reload(),
+      desk = consoleOf({ state }),
+      { differs, stage, phone } = await differsFromFreshPages(session),
+      node = { path: [...from.path, move_name ?? 'show'], steps, state },
+      key = keyOf(node),
+      broken = [
+        ...session.refusals.map((refusal) => `the console offers nothing that is refused (${refusal})`),
+        ...(differs ? ['a page that stayed open equals a fresh one'] : []),
+        ...screenRules({ desk, stage, phone, steps }),
+      ];
+    const before = from.state?.items[state.stage.item];
+    if (['reveal', 'hide'].includes(move_name) && before) {
+      const has_figures = !!tallyOf(stage, before.id, before.current)?.result;
+      if (has_figures !== (move_name === 'reveal')) broken.push('Reveal and Hide act on the current round');
+    }
+    const is_new = !known.has(key);
+    known.add(key);
+    if (is_new) for await (const rule of documentRules(session, state)) broken.push(rule);
+    return { ...node, broken, moves: is_new ? [...movesOf(desk, scenario).keys()] : [] };
+  } finally {
+    session.close();
+  }
+}
+
+/** @returns {Promise<object[]>} what `visit` gives for each job */
+async function visitAll(jobs, scenario, known) {
+  const visited = [];
+  for (let first = 0; first < jobs.length; first += WORKSHOPS_PER_SERVER) {
+    const waiting = jobs.slice(first, first + WORKSHOPS_PER_SERVER),
+      server = await Server.start(scenario.agenda);
+    async function work() {
+      for (let job; (job = waiting.shift());) visited.push(await visit(server.ready, scenario, ...job, known));
+    }
+    try {
+      await Promise.all(Array.from({ length: WORKSHOPS_AT_ONCE }, work));
+    } finally {
+      await server.stop();
+    }
+  }
+  return visited;
+}
+
+for (const [name, scenario] of Object.entries(SCENARIOS))
+  test(`no state of ${name} breaks a rule`, async (t) => {
+    const known = new Set();
+    let jobs = [[{ path: [], steps: [{ type: 'act', do: 'show', item: 'vote' }] }, undefined]],
+      moves = 0;
+    for (let depth = 0; depth <= DEPTH && jobs.length > 0; depth++) {
+      const visited = await visitAll(jobs, scenario, known),
+        failures = visited.flatMap(({ path, broken }) => broken.map((rule) => `${path.join(', ')}: ${rule}`));
+      assert.deepEqual(
+        failures.slice(0, 10),
+        [],
+        `Broken rules, after the shortest sequences:\n${failures.slice(0, 10).join('\n')}`,
+      );
+      moves += jobs.length;
+      jobs = visited.flatMap((node) => node.moves.map((move) => [node, move]));
+    }
+    t.diagnostic(`${known.size} states, ${moves} moves, ${jobs.length > 0 ? `up to depth ${DEPTH}` : 'complete'}`);
+  });
