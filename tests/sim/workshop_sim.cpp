@@ -167,6 +167,7 @@ private:
             {"count", in_.below(4)}, {"options", json::array({one_of(option_ids)})}};
         if (!one_in(5)) command["option"] = std::string(one_of(option_ids)) + (name == "project" ? "-1" : "");
         if (!one_in(4)) command["since"] = 4 + in_.below(in_.entries.size());
+        if (name == "void" && !command.contains("option")) command["then"] = "repeat";
         command["set"] = one_in(4) ? json{{"status", "done"}} : json{{"lead", "A sample lead"}};
         command["what"]["groups"] = state_at(0).plan().groups.empty() ? json::array() : groups_with_one_renamed();
         run(std::move(command));
