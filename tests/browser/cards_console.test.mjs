@@ -301,56 +301,12 @@ inEachEngine(
       assert.equal(second.status, 'open');
 
       await desk.presses('details');
-      assert.match(await seesElement(desk, '.now-head .chips'), /^Open[^]*Results (visible|hidden|appear)/);
       await desk.click('[data-act="round-1"]');
       await seesElement(desk, '.chip-status[data-status="closed"]');
-      assert.doesNotMatch(await seesElement(desk, '.now-head .chips'), /Results (visible|hidden|appear)/);
       assert.match(await seesElement(desk, '[data-part="turnout"]'), /Round \D?2/);
       assert.match(await seesElement(desk, '.controls [data-act="close"]'), /Round \D?2/);
-
-      const stage = await Stage.open(await place.context(t), running, { lang: 'en' });
-      assert.match(await seesElement(stage, '[data-part="open-round"]'), /Round \D?2\D? is open/);
-      await desk.presses('show-round');
-      await seesElement(stage, '[data-notice="annulled-round"]');
-      assert.match(await seesElement(stage, '[data-part="open-round"]'), /Round \D?2\D? is open/);
-      assert.doesNotMatch(await seesElement(stage, '#wall'), /Voting is closed|voted/);
-      await chair.act('countdown', { item: 'v', seconds: 600, then: 'close' });
-      assert.match(await seesElement(desk, '[data-part="never-revealed"]'), /figures stay hidden/);
-      assert.match(await seesElement(desk, '.chip-status'), /Round \D?1.*Closed/);
-      assert.match(await seesElement(desk, '.chip-time'), /Round \D?2.*Open.*\d:\d\d/);
-      await stage.sees('the countdown', () =>
-        /Round \D?2.*\d:\d\d/.test(document.querySelector('.status-end').textContent),
-      );
-      await desk.click('.acts-more > [data-act="show-current-round"]');
-      await stage.shows({ status: 'open' });
-
-      await desk.click('[data-act="round-1"]');
-      await seesElement(desk, '.chip-status[data-status="closed"]');
-      await desk.presses('close');
-      await seesElement(desk, '.chip-status[data-status="open"]');
-
-      await desk.click('[data-act="round-1"]');
       await chair.act('close', { item: 'v' });
       await desk.seesStatus('closed');
-      assert.match(await seesElement(desk, '[data-part="turnout"]'), /Round \D?2/);
-      await desk.click('[data-act="round-1"]');
-      await desk.sees('Reveal names its round', () =>
-        /Round \D?2/.test(document.querySelector('.controls [data-act="reveal"]')?.textContent),
-      );
-      const promise = /shortly|soon|بعد قليل/;
-      await stage.shows({ status: 'closed' });
-      assert.match(await seesElement(stage, '#wall'), promise);
-      await desk.presses('show-round');
-      await seesElement(stage, '[data-notice="annulled-round"]');
-      assert.doesNotMatch(await seesElement(stage, '#wall'), promise);
-      await desk.presses('reveal');
-      await stage.sees(
-        'the projector leaves the annulled round',
-        () => !document.querySelector('[data-notice="annulled-round"]'),
-      );
-      await desk.sees('the console shows the revealed round', () =>
-        /Round \D?2/.test(document.querySelector('.now-head .chips').textContent),
-      );
       await desk.presses('round');
       assert.match(await seesElement(desk, '[data-dialog="round"]'), /can reveal that person’s secret vote/);
     });

@@ -126,3 +126,32 @@ test('tied priorities can all be adopted, and the documents say who decided it; 
   for (const name of ['votes.csv', 'report.html']) assert.match(plain(String(await day.file(name))), notice, name);
   await assertVerified(day);
 });
+
+test('two rounds are compared, unless one secret ballot, a motion’s turnout or an annulment sets them apart', async (t) => {
+  const cases = [
+      ['secret-more', { secrecy: 'secret' }, 7, false],
+      ['secret-fewer', { secrecy: 'secret' }, 5, false],
+      ['secret-equal', { secrecy: 'secret' }, 6, true],
+      ['plain-more', {}, 7, true],
+      ['motion-more', { in_favour: 'a' }, 9, false],
+      ['motion-equal', { in_favour: 'a' }, 6, true],
+      ['annulled', {}, 6, false],
+    ],
+    day = await openWorkshop(t, cases.map(([id, more]) => poll(id, more)), people(9)),
+    choices = (count) => Array(count).fill({ choice: 'a' });
+  for (const [item, , ballots] of cases) {
+    await day.vote(item, choices(6));
+    for (const command of ['close', 'reveal']) await day.act(command, { item });
+    if (item === 'annulled') await day.act('void', { item, round: 1, text: 'A test' });
+    await day.act('round', { item });
+    await day.vote(item, choices(ballots), 2);
+    for (const command of ['close', 'reveal']) await day.act(command, { item });
+  }
+  const { welcome } = await connect(day.server, { role: 'facilitator', key: day.server.keys.facilitator });
+  for (const [id, , , is_compared] of cases)
+    assert.equal(
+      welcome.tallies.find(({ item, round }) => item === id && round === 2).compare,
+      is_compared ? 1 : undefined,
+      id,
+    );
+});

@@ -19,15 +19,16 @@ export const currentRound = ({ current, round }) => current ?? round;
 /** The item's own members describe its latest round. @param {Item} item @returns {RoundDescription} */
 export function describeRound(item, number = currentRound(item)) {
   const record = item.rounds?.[number - 1],
-    is_latest = number === item.round;
+    is_latest = number === item.round,
+    status = is_latest ? item.status : 'closed';
   return {
     number,
-    status: is_latest ? item.status : 'closed',
+    status,
     is_latest,
     is_official: !!record?.official,
     is_annulled: record?.void !== undefined,
     has_totals: !!record?.totals,
     is_public: !!(is_latest ? item.revealed : record?.public),
-    check: (is_latest ? item.check : undefined) ?? record?.check ?? null,
+    check: status === 'closed' ? ((is_latest ? item.check : undefined) ?? record?.check ?? null) : null,
   };
 }

@@ -133,6 +133,10 @@ export async function reopenPriorities(workshop, id, from) {
   const { desk, model, screens } = workshop,
     { ranking } = (await workshop.running.results()).items.find((item) => item.id === id).rounds.at(-1).result;
   await desk.selects(id);
+  await desk.presses('round');
+  await desk.click('[data-act="again-options"]');
+  await screens.look('Vote again');
+  await desk.click('dialog [data-act="cancel"]');
   await desk.presses('open-again');
   await desk.click('[data-act="reopen-sure"]');
   await desk.seesStatus('open');

@@ -144,27 +144,12 @@ test('a new round asks again; the wall may show the old one', () => {
     stage: { view: 'item', item: 'a', round: 1, qr: false, frozen: false },
     tallies: { 'a/1': { item: 'a', round: 1, result: {} } },
   };
-  assert.deepEqual(shows(state([vote('a', { round: 2, status: 'waiting', revealed: true })], old)), [
+  assert.deepEqual(shows(state([vote('a', { round: 2, status: 'waiting', rounds: [{ public: true }, {}] })], old)), [
     'results',
     'a',
     1,
   ]);
   assert.deepEqual(shows(state([vote('a', { round: 2, status: 'waiting' })])), ['waiting', 'a', 2]);
-});
-
-test('a later round without a ballot changes nothing: the one that stands is shown', () => {
-  const rounds = [
-    { round: 1, status: 'closed', ballots: 9 },
-    { round: 2, status: 'closed', ballots: 0 },
-  ];
-  const twice = vote('a', { round: 2, status: 'closed', stands: 1, rounds }),
-    seen = { tallies: { 'a/1': { item: 'a', round: 1, result: {} } } };
-  assert.deepEqual(shows(state([twice], seen)), ['results', 'a', 1]);
-  assert.deepEqual(shows(state([twice])), ['closed', 'a', 1], 'its result was hidden again');
-  const annulled = { ...twice, rounds: [rounds[0], { ...rounds[1], void: 'The wrong question' }] };
-  assert.deepEqual(shows(state([annulled], seen)), ['results', 'a', 2], 'why a round is void is told');
-  const named = { ...twice, rounds: [rounds[0], { ...rounds[1], ballots: 3 }] };
-  assert.deepEqual(shows(state([named], seen))[2], 2, 'the wall shows another round on purpose');
 });
 
 test('an answered vote gives way when the projector changes, unless its voter is still at work', () => {

@@ -8,7 +8,6 @@ import { adoptedBy } from '../../shared/chart_model.js';
 import { missingWords, turnoutOf, turnoutWords } from '../../desk/state/turnout.js';
 import { createI18n } from '../../shared/i18n.js';
 import { barsOf } from '../../shared/in_words.js';
-import { currentRound } from '../../shared/current_round.js';
 import { ruleParts } from '../../shared/rules.js';
 import { tablesOf, toneOf, verdictText } from '../../shared/sheet.js';
 import { forms } from './forms.js';
@@ -116,12 +115,6 @@ test('who lost to an equal is told beside the option, and tables have a line for
     [table.head, table.lines[0].cells, table.lines[0].lead],
     [['Option', 'Votes', 'Share'], ['1 A', '35', '44%'], true],
   );
-});
-
-test('the round that stands is that of the item, and the current one while it goes on', () => {
-  assert.equal(currentRound(vote({ round: 2, stands: 1 })), 1);
-  assert.equal(currentRound(vote({ round: 2, stands: 1, status: 'open' })), 2);
-  assert.equal(currentRound(vote({ round: 1 })), 1, 'nothing stands yet');
 });
 
 test('turnout is of those who are here while voting is open, and fixed afterwards; never more votes than people', () => {

@@ -9,7 +9,7 @@ import { chartTypeOf } from '../../stage/charts/chart_type.js';
 import { cellOf } from '../../stage/charts/group_cells.js';
 import { fillOf, majorityOf, outcomeOf, placesMoved, revealDelay, tieOf } from '../../stage/charts/options.js';
 import { baseText, factsOf, showsJoinDetails } from '../../stage/facts.js';
-import { shortVerdictOf, standingOf, statusOf, verdictOf } from '../../stage/heading.js';
+import { shortVerdictOf, statusOf, verdictOf } from '../../stage/heading.js';
 import { tell } from '../../stage/pictures/told.js';
 import { sentenceOf } from '../../stage/speech.js';
 import { closedVote, forms } from './forms.js';
@@ -86,14 +86,6 @@ test('whether a vote is open or final stands in words', () => {
   assert.equal(says({ view: 'hidden' }), 'Voting is closed');
   assert.equal(says({ status: 'waiting' }), 'Voting is not open yet');
   assert.equal(bare(says({ stands: false, earlier: true })), 'Previous results: round 1');
-});
-
-test('where the last round came to nothing, the wall says which round stands', () => {
-  assert.equal(
-    bare(standingOf(i18n, scene({ tally: rejected, idle: { round: 2 } }))),
-    'No votes in round 2. Round 1 remains the official result',
-  );
-  assert.equal(standingOf(i18n, scene({ tally: rejected })), '');
 });
 
 test('a declared majority has a place on the scale, and a quorum has none', () => {

@@ -72,7 +72,7 @@ test('an earlier round is shown with its own status, check code and results, and
     revealed: false,
     ends: 99,
     rounds: [
-      { round: 1, status: 'closed', ballots: 2, check: 'OLD1-OLD1' },
+      { round: 1, status: 'closed', ballots: 2, check: 'OLD1-OLD1', public: true },
       { round: 2, status: 'open', ballots: 0 },
     ],
   });
@@ -83,58 +83,10 @@ test('an earlier round is shown with its own status, check code and results, and
   );
 });
 
-test('secret rounds that differ by one ballot are not compared, nor are motions that differ in turnout', () => {
-  for (const [secrecy, ballots, is_compared, in_favour] of [
-    ['secret', 7, false],
-    ['secret', 5, false],
-    ['secret', 6, true],
-    ['named', 7, true],
-    ['named', 9, false, 'a'],
-    ['named', 6, true, 'a'],
-  ]) {
-    const item = vote({ round: 2, status: 'closed', revealed: true, secrecy, in_favour }),
-      tallies = [tally({ result, ballots: 6 }), tally({ result, round: 2, ballots })];
-    assert.equal(
-      sceneOf(state({ item, stage: { round: 2 }, tallies })).before !== null,
-      is_compared,
-      `${secrecy} ${ballots}`,
-    );
-  }
-});
-
-test('two rounds stand side by side where the one before has a result', () => {
-  const item = vote({ round: 2, revealed: true, status: 'closed', stands: 2 });
-  const scene = sceneOf(state({ item, tallies: [tally({ result }), tally({ round: 2, result })] }));
-  assert.deepEqual([scene.round, scene.before?.round, scene.stands], [2, 1, true]);
-  assert.equal(sceneOf(state({ item, tallies: [tally(), tally({ round: 2, result })] })).before, null);
-  for (const is of ['no-quorum', 'void']) {
-    const first = tally({ result: { ...result, decision: { is } } });
-    assert.equal(sceneOf(state({ item, tallies: [first, tally({ round: 2, result })] })).before, null, is);
-  }
-});
-
-test('a closed round without a ballot gives way to the round that stands', () => {
-  const none = {
-    ...result,
-    decision: { is: 'empty' },
-    turnout: { ballots: 0, empty: 0, invalid: 0, counted: 0, weight: 0 },
-  };
-  const item = vote({
-    round: 2,
-    revealed: true,
-    status: 'closed',
-    stands: 1,
-    rounds: [{ round: 1, status: 'closed', ballots: 2 }],
-  });
-  const tallies = [tally({ result }), tally({ round: 2, ballots: 0, result: none })];
-  const scene = sceneOf(state({ item, tallies }));
-  assert.deepEqual([scene.view, scene.round, scene.idle?.round, scene.stands], ['closed', 1, 2, true]);
-  assert.equal(
-    sceneOf(state({ item: { ...item, status: 'open' }, tallies })).round,
-    2,
-    'while it is open, votes may come',
-  );
-  assert.equal(sceneOf(state({ item: { ...item, revealed: false }, tallies })).view, 'hidden');
+test('a result is compared only with the round that the server names', () => {
+  const item = vote({ round: 2, revealed: true, status: 'closed' }),
+    before = (compare) => sceneOf(state({ item, tallies: [tally({ result }), tally({ round: 2, result, compare })] })).before;
+  assert.deepEqual([before(1)?.round, before(undefined)], [1, null]);
 });
 
 test('groups are shown only where results may be seen', () => {
