@@ -62,9 +62,10 @@ function checkVerdict({ expected: { verdict, rows }, reading, output }) {
     [yes, no] = ['in favour', 'against'].map((role) => withRole(role)[0]?.value),
     leaders = withRole(verdict),
     is_named = ({ name }) => said.includes(name);
-  // The projector counts several options in place of naming them.
+  // The projector and the phone count several options in place of naming them.
   const names_leaders =
-    (leaders.every(is_named) || (output === 'projector' && leaders.length > 1 && said.includes(leaders.length))) &&
+    (leaders.every(is_named) ||
+      (['projector', 'phone'].includes(output) && leaders.length > 1 && said.includes(leaders.length))) &&
     !withRole('not adopted').some((row) => is_named(row) && !/\btie/i.test(said));
   const lead = /(?:by|lead of) [\d,.]*\d/.exec(said.replace(/\bone\b/, '1')),
     has_true_lead = () => !lead || lead[0] === `lead of ${printed(rows[0].value - rows[1].value, 2)}`;

@@ -4,8 +4,9 @@ import { el, setAttr, setText } from '../../shared/dom.js';
 import { showsCheckCode } from '../../shared/purpose.js';
 import { staysHidden } from '../../shared/result_status.js';
 import { tallyOf } from '../../shared/store.js';
+import { createMeta } from '../meta.js';
 import { createQuestion } from '../paper.js';
-import { checkOf, createCode, createMeta } from '../parts.js';
+import { checkOf, createCode } from '../parts.js';
 import { standingIn } from './ballot_status.js';
 import { createOwn } from './own.js';
 

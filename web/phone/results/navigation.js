@@ -23,12 +23,13 @@ const asked_label = el('strong', { class: 'small' }),
   asked = el('div', { class: 'card answering', 'data-answering': '' }, asked_label, asked_text);
 let announced = 0;
 
-/** @param {import('../phone.js').Context} context @param {string} name of the view */
-function showTabs(context, name) {
+/** @param {import('../phone.js').Context} context @param {import('../extras.js').Shown} shown */
+function showTabs(context, { name, item }) {
   const { i18n, session, late } = context,
     { stage } = session.state,
+    has_result_in_view = name === 'results' && item?.status === 'closed' && item.revealed,
     current = name === 'history' ? results : name === 'questions' ? questions : name === 'receipts' ? null : now;
-  setShown(results, !!stage.results || name === 'history');
+  setShown(results, (stage.results ?? 0) > Number(has_result_in_view) || name === 'history');
   setShown(questions, !!stage.questions && !!late.get('questions'));
   setText(now, i18n.t('tab_now'));
   setText(results, i18n.t('tab_results'));
@@ -48,14 +49,18 @@ export function decorate(main, context, shown) {
       !tablet && !workshop?.self_paced && !['group', 'card', 'failed'].includes(name) && !isVoting(context, shown),
     has_dock = name === 'vote' && item?.form?.ballot === 'sheets';
 
-  showTabs(context, name);
+  showTabs(context, shown);
   if (!is_following || has_dock || (results.hidden && questions.hidden)) tabs.remove();
   else if (!tabs.isConnected) main.after(tabs);
 
   const [at, of] = stage.position ?? [0, 0];
   setShown(
     position,
-    is_following && at > 0 && item?.id === stage.item && ['slide', 'swot', 'soon', 'closed', 'results'].includes(name),
+    is_following &&
+      at > 0 &&
+      of > 1 &&
+      item?.id === stage.item &&
+      ['slide', 'swot', 'soon', 'closed', 'results'].includes(name),
   );
   setText(position_text, i18n.t('position', { at, of }));
   setVar(position_fill, '--v', (at / (of || 1)).toFixed(3));

@@ -5,17 +5,19 @@ import { asItStands, isVoid } from '../../shared/annulled.js';
 import { isBatched } from '../../shared/batches.js';
 import { chartOf, isRanked } from '../../shared/chart_model.js';
 import { createDecision, hasVerdict } from '../../shared/decision.js';
-import { el, keyed, setShown, setText, setWords } from '../../shared/dom.js';
+import { el, keyed, setAttr, setShown, setText, setWords } from '../../shared/dom.js';
 import { createNoticeList } from '../../shared/notice_list.js';
 import { toNumber } from '../../shared/numbers.js';
 import { abstentionsIn } from '../../shared/paper.js';
 import { showsCheckCode } from '../../shared/purpose.js';
 import { ballotsCast, coverageText, includesBallot, isWithheld, pendingText } from '../../shared/result_status.js';
+import { verdictText } from '../../shared/sheet.js';
 import { tallyOf, withoutEmptyResult } from '../../shared/store.js';
 import { checkOf, createCode } from '../parts.js';
 import { createSegments } from '../segments.js';
 import { createBreakdown } from './breakdown.js';
 import { figureFor } from './figures.js';
+import { withShortVerdict } from './verdict.js';
 
 /** @typedef {import('../../shared/i18n.js').I18n} I18n */
 /** @typedef {import('../../shared/store.js').State} State */
@@ -89,7 +91,9 @@ export function createResults(context) {
         tally = received && !final && isBatched(state, item) ? withoutEmptyResult(received) : received;
       const result = item.revealed || round < item.round ? tally?.result : undefined;
       notices.update(item, round);
-      decision.update(item, !hasVerdict(item, tally) || result?.sheets || !result ? null : tally); // among ideas and projects nothing is decided
+      const decided = hasVerdict(item, tally) && result?.decision && !result.sheets ? tally : null; // among ideas and projects nothing is decided
+      decision.update(item, decided && withShortVerdict(decided));
+      setAttr(decision.root, 'data-spoken', verdictText(i18n, item, decided?.sheet)); // a screen reader is told the names
       const pending = pendingText(i18n, state, item, tally);
       const is_shown = !!result && !isWithheld(tally),
         is_projected = state.stage.item === item.id,

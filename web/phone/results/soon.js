@@ -2,9 +2,9 @@
 
 import { el, keyed } from '../../shared/dom.js';
 import { isNumberQuestion } from '../../shared/histogram.js';
+import { createMeta } from '../meta.js';
 import { seedOf, shownOptions } from '../order.js';
 import { createQuestion, showText, textElements } from '../paper.js';
-import { createMeta } from '../parts.js';
 
 /** @param {import('../phone.js').Context} context */
 export function createSoonView({ i18n, session }) {

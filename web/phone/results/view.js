@@ -3,8 +3,8 @@
 import { asItStands } from '../../shared/annulled.js';
 import { el, setAttr, setShown, setText } from '../../shared/dom.js';
 import { isCards } from '../../shared/stacks.js';
+import { createMeta } from '../meta.js';
 import { createQuestion } from '../paper.js';
-import { createMeta } from '../parts.js';
 import { createResults } from './outcome.js';
 import { standingIn } from './ballot_status.js';
 import { createOwn } from './own.js';

@@ -3,8 +3,9 @@
 
 import { el, keyed, setAttr, setClass, setShown, setText, setVar, setWords } from '../../../shared/dom.js';
 import { createLater } from '../../later.js';
+import { createMeta } from '../../meta.js';
 import { badgeElement } from '../../paper.js';
-import { createMeta, timeLeft } from '../../parts.js';
+import { timeLeft } from '../../parts.js';
 import { edited } from './answers.js';
 import { createKeeper, lookAtAll } from './keeping.js';
 import { tableName } from './tables.js';
