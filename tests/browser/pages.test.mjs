@@ -77,10 +77,11 @@ inEachEngine(
     test("joins Arabic letters in the page's own font and is mirrored", async (t) => {
       const running = await server(t, agenda());
       const byWire = await facilitator(t, running);
-      await byWire.act('open', { item: 'one' });
       const stage = await Stage.open(await place.context(t), running);
       const desk = await Desk.open(await place.context(t), running);
       const phone = await Phone.open(await place.context(t), running, { group: 'tanneries' });
+      await phone.sees('the font has come before the ballot, which it may not move', () => document.fonts.size > 0);
+      await byWire.act('open', { item: 'one' });
       await phone.seesVote('ما الأولوية الأولى؟');
       await stage.shows({ view: 'hidden' });
       for (const { page } of [stage, desk, phone]) {

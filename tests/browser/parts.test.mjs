@@ -40,6 +40,8 @@ inEachEngine(
         await phone.send();
         assert.equal(await phone.page.eval(() => document.body.dataset.link), undefined, 'the rest has not come');
         link.flow();
+        await phone.isKnown();
+        await phone.confirmsUnusedPoints();
         await phone.seesState('counted');
         const last = (await ballotsIn(running)).at(-1);
         assert.deepEqual([last.item, last.group, phone.page.errors], [method, 'tanneries', []]);

@@ -102,8 +102,6 @@ inEachEngine('entered text', (place) => {
         async reload() {
           await phone.page.reload();
           await phone.isKnown();
-          // The position line loads later than the slide, and moves the buttons below it.
-          await until('the layout has settled', () => isShown(phone, '[data-paper="there"], .position'));
           await phone.click(`.segment[data-item="${name}"]`); // an answered vote gives way to the slide
         },
         language: () => phone.setsLanguage(random.pick(`language ${steps.length}`, ['ar', 'en', 'fr'])),

@@ -67,8 +67,11 @@ inEachEngine(
         const faults = [];
         let turn = at;
         await walkThrough(await place.context(t), name, async (phone, state) => {
-          // By default: the view that is promised five options or the one with the least room, and one other.
-          const views = sampled(VIEWS, [state === 'empty' ? VIEWS[3] : VIEWS[2], VIEWS[(turn += 5) % VIEWS.length]]);
+          // By default: the views that are promised whole options or the one with the least room, and one other.
+          const views = sampled(VIEWS, [
+            ...(state === 'empty' ? [VIEWS[3], VIEWS[5]] : [VIEWS[2]]),
+            VIEWS[(turn += 5) % VIEWS.length],
+          ]);
           for (const view of views) {
             await applyView(phone, view);
             const found = await faultsOf(phone.page, expectedOf(name, state, view));

@@ -104,6 +104,8 @@ inEachEngine(
       await phone.page.press('Space');
       await phone.tabTo('[data-action="send"]');
       await phone.page.press('Space');
+      await phone.sees('Submit anyway has the focus', () => document.activeElement.matches('[data-action="confirm"]'));
+      await phone.page.press('Enter');
       await phone.seesState('counted');
       assert.deepEqual(await ballotsIn(running), [{ choice: 'design' }, { points: { training: 2 } }]);
     });

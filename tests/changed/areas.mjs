@@ -10,7 +10,7 @@ export const SUBJECTS = {
     moving_on paper_ballots presenting project_grid reasons_and_numbers refusal_causes remote_qr sample wall workshop`,
   plan: 'console_follow_up plan plan_choices plan_mode plan_review programme project_grid stage_follow_up',
   phone: `audience_questions ballot_encryption card_voting category_board closing_by_hand killed kinds languages links main_job meaning
-    networks own_ways partly_told parts phone_drafts phone_following phone_forms reasons_and_numbers receipts secrecy slide_images
+    networks own_ways partly_told parts phone_ballot phone_drafts phone_following phone_forms reasons_and_numbers receipts secrecy slide_images
     survey_answering table_writing tablet verdicts voting workshop writing`,
   projector: `audience_questions category_board chart_images charts counting_up day gliding ideas live_results main_job meaning
     partly_told pictures plan reasons_and_numbers slide_images stage_follow_up stage_text tables templates verdicts wall workshop`,

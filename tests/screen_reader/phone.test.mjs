@@ -40,6 +40,10 @@ test('Orca says each event once', async (t) => {
   await after('open', { item: 'dots' }, OPENED);
   await orca.tabTo(/Add a point to Testing laboratory/);
   assertOnce(await orca.press('space'), /One point\. 4 points left|1 point\. 4 points left/i);
+  await orca.tabTo(/Submit vote/);
+  assertOnce(await orca.press('Return', /still have/), /You still have 4 points/);
+  await orca.tabTo(/Use the rest/);
+  await orca.press('Return');
   await after('countdown', { item: 'dots', seconds: 18 }, /seconds left/, /not submitted yet/);
   await after('close', { item: 'dots' }, /Voting is closed/, /You did not submit your answer/);
 

@@ -27,7 +27,7 @@ const isCopied = (file) => copied.some((name) => file.endsWith(join('shared', na
 const papers = {
   choice: ['choice.js', 'controls/choice_row.css'],
   approval: ['choice.js', 'controls/choice_row.css'],
-  dots: ['kinds/points/dots.js', 'controls/stepper.css', 'phone/points'],
+  dots: ['kinds/points/dots.js', 'kinds/points/dots.css', 'phone/points'],
   secret: ['secrecy/secrecy.js', 'secrecy/secrecy.css', 'phone/secrecy'],
   named: ['secrecy/secrecy.js', 'secrecy/secrecy.css', 'phone/secrecy'],
   links: ['links/early.js', 'links/links.css'],

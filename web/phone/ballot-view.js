@@ -19,12 +19,14 @@ export function createBallotView(context, item) {
     paper = /** @type {import('./kinds.js').Paper|undefined} */ (undefined),
     secrecy = /** @type {import('./phone.js').Mounted|undefined} */ (undefined);
   const question = createQuestion(i18n),
+    round = el('strong', { class: 'round small soft' }),
     rule = el('p', { class: 'rule' }),
     place = el('div', { class: 'stack' }),
     dock = createDock(i18n);
   const root = el(
     'section',
     { class: 'view view-vote', 'data-view': 'vote', 'data-state': 'draft' },
+    round,
     question.root,
     rule,
     place,
@@ -78,6 +80,8 @@ export function createBallotView(context, item) {
         place.replaceChildren(paper.root);
       }
       setAttr(root, 'data-paper', kind ? 'there' : 'coming');
+      setText(round, i18n.t('round', { n: now.round }));
+      setShown(round, now.round > 1);
       question.update(now);
       setText(rule, kind?.rule(i18n, now) ?? '');
       setShown(rule, !how.sent && !!kind?.rule(i18n, now));

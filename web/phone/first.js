@@ -44,7 +44,6 @@ function begin() {
   function refresh() {
     const group = groupIn(workshop, storage);
     let view;
-    showHead(workshop, group?.name);
     if (workshop.groups.length && !group && (workshop.group_required || !storage.get('no_group'))) {
       view = first.group ??= createGroupView(context);
       view.update({ workshop, you: null });
@@ -62,6 +61,7 @@ function begin() {
       place('main').replaceChildren(view?.root ?? '');
       scrollTo(0, 0);
     }
+    showHead(workshop, group?.name);
   }
 
   if (storage.durable && (settings.get('lang') ?? i18n.lang) === i18n.lang) refresh();

@@ -3,15 +3,31 @@
 
 import { LANGUAGES } from '../shared/languages.js';
 import { SELDOM_MS, pauseAfter } from '../shared/retry.js';
+import { ballotForm } from './keep_still.js';
 
 let asked = false;
+/** The font, while it has loaded and waits for the ballot form to go. @type {FontFace|null} */
+let waiting = null;
 
-/** @param {string} lang that the page shows */
+/** Called after each update of the page. @param {string} lang that the page shows */
 export function loadFont(lang) {
+  if (waiting && !ballotForm()) useFont(waiting);
   if (asked || LANGUAGES[lang]?.script !== 'Arab' || !document.fonts) return;
   asked = true;
   const later = window.requestIdleCallback ?? ((/** @type {() => void} */ run) => setTimeout(run, 200));
   later(() => fetchFont(4)); // nobody waits for it, so its pauses begin with seconds
+}
+
+/** Another font can break lines elsewhere. It has to wait if that would move an option. @param {FontFace} font */
+function useFont(font) {
+  const layout = () =>
+      String(
+        [...(ballotForm()?.querySelectorAll('[data-option]') ?? [])].map((row) => row.getBoundingClientRect().top),
+      ),
+    before = layout();
+  document.fonts.add(font);
+  waiting = layout() === before ? null : font;
+  if (waiting) document.fonts.delete(font);
 }
 
 /** @param {number} failures */
@@ -22,8 +38,5 @@ function fetchFont(failures) {
     unicodeRange:
       'U+0600-06EF, U+06FA-06FF, U+0750-077F, U+0870-08FF, U+200C-200E, U+2010-2011, U+FB50-FDFF, U+FE70-FEFC',
   });
-  cairo.load().then(
-    (font) => document.fonts.add(font),
-    () => setTimeout(() => fetchFont(failures + 1), pauseAfter(failures, SELDOM_MS)),
-  );
+  cairo.load().then(useFont, () => setTimeout(() => fetchFont(failures + 1), pauseAfter(failures, SELDOM_MS)));
 }

@@ -31,6 +31,7 @@ import { choice } from './choice.js';
  * @property {(i18n: I18n, item: Item, ballot: Ballot) => Left|null} left
  * @property {(i18n: I18n, item: Item, ballot: Ballot) => Line[]} lines
  * @property {(i18n: I18n, item: Item, hand: Hand) => Paper} createPaper
+ * @property {(i18n: I18n, item: Item, ballot: Ballot) => string} [reminder] what the voter could still give, if anything; Submit then asks first
  * @property {(i18n: I18n, item: Item, ballot: Ballot) => string} [unused] what the receipt says of points that were not given
  * @property {(ballot: Ballot) => Ballot} [finished] what is sent, where a draft holds more
  * @property {(i18n: I18n, ballot: Ballot) => string} [growing] a ballot that is sent while it grows: what of it is counted

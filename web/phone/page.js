@@ -43,12 +43,12 @@ export const group_button = el(
 place('head').append(el('div', { class: 'head-text' }, title, group_button), sample);
 
 /**
- * The participant's group, or else the workshop's title.
+ * The participant's group, or else the workshop's title, unless the view's heading says the same.
  * @param {import('../shared/store.js').State['workshop']|undefined} workshop @param {import('../shared/wire.js').T|null|undefined} group_name
  */
 export function showHead(workshop, group_name) {
   setWords(title, i18n.pick(workshop?.title ?? i18n.t('sawt')));
-  setShown(title, !group_name);
+  setShown(title, !group_name && title.textContent !== document.querySelector('h1')?.textContent);
   setText(sample, i18n.t(workshop?.rehearsal ? 'rehearsal' : 'sample'));
   setShown(sample, !!workshop?.sample);
   setClass(place('head'), 'head-with-sample', !!workshop?.sample);

@@ -1,4 +1,4 @@
-// Small pieces that several views are made of: the signs of the three states, a vote's status and time, and codes.
+// Small pieces that several views are made of: the signs of the three states, a vote's time, and codes.
 
 import { el, setAttr, setShown, setText, svg } from '../shared/dom.js';
 
@@ -34,25 +34,6 @@ export const timeLeft = ({ ends, status }, now) => (ends === undefined || status
 
 /** @param {number|null} left */
 export const isClosingSoon = (left) => left !== null && left < 15_000;
-
-/** Where the vote stands: open or closed, and which round. @param {I18n} i18n */
-export function createMeta(i18n) {
-  const status = el('span', { class: 'chip' });
-  const round = el('span', { class: 'chip' });
-  const root = el('div', { class: 'meta' }, status, round);
-  return {
-    root,
-    /** @param {Item} item @param {number} shown_round @param {string} text none leaves only the round */
-    update(item, shown_round, text) {
-      setText(status, text);
-      setShown(status, !!text);
-      setAttr(status, 'class', item.status === 'open' && shown_round === item.round ? 'chip chip-counted' : 'chip');
-      setText(round, i18n.t('round', { n: shown_round }));
-      setShown(round, item.round > 1);
-      setShown(root, !!text || item.round > 1);
-    },
-  };
-}
 
 /** A code with its name: my receipt, the check code of a round. @param {'receipt'|'check'} name */
 export function createCode(name) {

@@ -6,9 +6,10 @@
 //   data-view     join | group | waiting | slide | swot | vote | closed | results | history | receipts | questions | card | survey   (one at a time, in main)
 //   data-paper    coming | there    on the view vote: the module of its kind of ballot
 //   data-state    draft | kept | counted | refused          on the views vote, closed and results
+//   data-asking   send | abstain | keep    on the view vote: the action that waits for confirm
 //   data-option   the id of an option on the ballot paper and in the bars; data-points its points on the paper
 //   data-chosen   the id of an option on the slip of what I voted
-//   data-action   send | abstain | change | keep | confirm | next | back | retry | plus | minus | join | change-group | no-group | receipts | reload | other-code; kinds add their own
+//   data-action   send | abstain | change | keep | confirm | use-rest | next | back | retry | plus | minus | join | change-group | no-group | receipts | reload | other-code; kinds add their own
 //   data-group, data-lang, data-item   buttons that choose a group, language, open vote
 //   data-receipt, data-check   the code of my ballot, of the round;  data-left  what is left to give;  data-refusal  why not
 //   data-value    a value of a scale, or none;  data-more  how many options are out of view
@@ -26,6 +27,7 @@ import { loadFont } from './font.js';
 import { createGroupView } from './group-view.js';
 import { createHeader } from './header.js';
 import { codeOfAddress, settings, tablet, tabletOfAddress } from './identity.js';
+import { keepStill } from './keep_still.js';
 import { followKeyboard } from './keyboard_inset.js';
 import { kindsOf } from './kinds.js';
 import { cataloguesToFetch, chosenLang, wantedLang } from './language.js';
@@ -93,7 +95,7 @@ let next_lang = chosenLang(first.workshop) ?? null,
 const header = createHeader({ setLang, changeGroup }),
   more = createMoreBelow(main, i18n),
   tabs = createSegments('item', toItem),
-  between = el('div', { class: 'between' }),
+  between = el('div', { class: 'between', hidden: true }),
   receipts_link = el('a', { class: 'button button-quiet', href: RECEIPTS, 'data-action': 'receipts' });
 addFormats(i18n).add(words);
 main.after(more.root);
@@ -231,6 +233,10 @@ function answered({ item, round, ballot, secret }, answer) {
 }
 
 function show() {
+  keepStill(main, draw);
+}
+
+function draw() {
   followLanguage();
   if (held || entering) return;
   if (!session) {
@@ -333,7 +339,7 @@ function show() {
   late.get('receipts')?.watch(main, context, state, item?.id);
   for (const extra of extrasIn(late)) extra.decorate?.(main, context, { name, item });
   showFrame(item);
-  const result = main.querySelector('.decision')?.textContent ?? null,
+  const result = main.querySelector('.decision')?.getAttribute('data-spoken') ?? null,
     text = heard && !lacks_module && !tablet && news?.({ name, item, round: view.round, reads_title, result });
   if (text) say(text);
   if (heard) loadFont(i18n.lang);

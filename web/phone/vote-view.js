@@ -8,7 +8,7 @@ import { tallyOf } from '../shared/store.js';
 import { createBallotView } from './ballot-view.js';
 import { buttonElement } from './dock.js';
 import { createOutcome } from './later.js';
-import { createMeta, isClosingSoon, signElement, timeLeft } from './parts.js';
+import { isClosingSoon, signElement, timeLeft } from './parts.js';
 import { createSlip, reasonText } from './slip.js';
 import { takeName } from './voter_name.js';
 import { hasContent } from './voting.js';
@@ -18,6 +18,7 @@ import { hasContent } from './voting.js';
 /** @typedef {import('./kinds.js').Saying} Saying */
 /** @typedef {import('./view.js').View} View */
 /** @typedef {import('./voting.js').Voting} Voting */
+/** @typedef {'send'|'abstain'|'keep'} Action */
 
 const REST_MS = 400; // the second half of a double tap must not press what has just come under the thumb
 const GROW_MS = 4000; // a ballot that grows is sent after a pause of this length, or after so many touches
@@ -31,11 +32,11 @@ export function createVoteView(context, voting, item, ballot = createBallotView(
   let sent_ballot = /** @type {import('./kinds.js').Ballot|undefined} */ (undefined),
     grown = 0,
     growing = 0;
-  /** The link that was tapped and would discard something, while the page asks about it. */
-  let asking = /** @type {'abstain'|'keep'|''} */ (''),
-    would_lose = { abstain: false, keep: false };
-  const meta = createMeta(i18n),
-    memory = el('p', { class: 'notice', 'data-notice': 'memory' }),
+  /** The action that was tapped and would lose something, while the page asks about it. */
+  let asking = /** @type {Action|''} */ (''),
+    /** What each action asks first; empty if it loses nothing. */
+    questions = { send: '', abstain: '', keep: '' };
+  const memory = el('p', { class: 'notice', 'data-notice': 'memory' }),
     live = el('p', { class: 'rule', 'data-notice': 'live' }),
     coming = el('p', { class: 'soft' }),
     again = buttonElement('reload');
@@ -55,20 +56,23 @@ export function createVoteView(context, voting, item, ballot = createBallotView(
     refused = el('p', { class: 'refusal', 'data-refusal': '' }, signElement('refused'), refused_text),
     keep = buttonElement('keep', 'button-quiet'),
     confirm = buttonElement('confirm'),
-    change = buttonElement('change', 'button-quiet'),
+    use_rest = buttonElement('use-rest', 'button-act'),
+    change = buttonElement('change'),
     retry = buttonElement('retry'),
     until_close = el('p', { class: 'small soft until' });
-  root.prepend(slip.root, meta.root);
+  root.prepend(slip.root);
   if (!session.storage.durable) place.before(memory);
   if (!place.firstChild) place.append(coming, again);
   place.after(progress, so_far, until_close);
   dock.inner.prepend(refused);
   dock.inner.querySelector('.left')?.after(confirm);
+  dock.inner.append(use_rest);
   dock.links.append(keep);
   dock.links.after(live);
   slip.actions.append(retry, change);
 
-  const discard = {
+  const actions = {
+    send: () => went(nameless() ?? voting.send(ballot.item)),
     abstain: () => went(nameless() ?? voting.abstain(ballot.item)),
     keep: () => went(voting.leave(ballot.item)),
   };
@@ -76,10 +80,15 @@ export function createVoteView(context, voting, item, ballot = createBallotView(
     asking = '';
     if (kindOf(ballot.item)?.growing) grow();
   };
-  dock.send.onclick = () => went(nameless() ?? voting.send(ballot.item));
+  dock.send.onclick = () => ask('send');
   dock.abstain.onclick = () => ask('abstain');
   keep.onclick = () => ask('keep');
-  confirm.onclick = () => asking && discard[asking]();
+  confirm.onclick = () => asking && actions[asking]();
+  use_rest.onclick = () => {
+    asking = '';
+    ballot.anew();
+    rest();
+  };
   change.onclick = () => went(voting.change(ballot.item, sent_ballot));
   retry.onclick = hurry;
   again.onclick = reload;
@@ -87,12 +96,12 @@ export function createVoteView(context, voting, item, ballot = createBallotView(
   /** A vote by name waits for the name; the server would refuse it. @returns {Saying|null} */
   const nameless = () => (takeName(ballot.item, session) ? null : ['refused_name_needed']);
 
-  /** @param {'abstain'|'keep'} action */
+  /** @param {Action} action */
   function ask(action) {
-    if (!would_lose[action]) return discard[action]();
+    if (!questions[action]) return actions[action]();
     asking = action;
     answer();
-    context.say(i18n.t(`ask_${action}`));
+    context.say(questions[action]);
     confirm.focus({ preventScroll: true });
     return rest();
   }
@@ -142,7 +151,6 @@ export function createVoteView(context, voting, item, ballot = createBallotView(
       const sent = standing.name === 'kept' || standing.name === 'counted';
       setAttr(root, 'data-state', standing.name);
       setAttr(root, 'data-sent', sent);
-      meta.update(now_item, round, '');
       setText(memory, i18n.t('memory'));
       setText(live, i18n.t('live_notice'));
       setShown(live, !sent && showsEachBallot(state, now_item));
@@ -168,15 +176,18 @@ export function createVoteView(context, voting, item, ballot = createBallotView(
       const left = timeLeft(now_item, now),
         hurried = standing.touched && isClosingSoon(left),
         time_up = left !== null && left <= 0 && now_item.then !== 'close' ? i18n.t('time_up') : '',
-        warning = asking
-          ? i18n.t(`ask_${asking}`)
-          : hurried
-            ? `${i18n.t('unsent')} ${time_up || i18n.t('closing_soon')}`
-            : '';
-      would_lose = {
-        abstain: hasContent(standing.draft) || hasContent(standing.pending?.ballot ?? standing.mine?.ballot ?? {}),
-        keep: standing.touched && !!standing.draft.words,
+        has_content = hasContent(standing.draft) || hasContent(standing.pending?.ballot ?? standing.mine?.ballot ?? {}),
+        // In the last seconds, a question could cost the whole vote.
+        may_remind = !hurried && kind?.reminder && !kind.lack(now_item, standing.draft);
+      questions = {
+        send: (may_remind && kind.reminder?.(i18n, now_item, standing.draft)) || '',
+        abstain: has_content ? i18n.t('ask_abstain') : '',
+        keep: standing.touched && standing.draft.words ? i18n.t('ask_keep') : '',
       };
+      const warning =
+        (asking && questions[asking]) || (hurried ? `${i18n.t('unsent')} ${time_up || i18n.t('closing_soon')}` : '');
+      setShown(use_rest, asking === 'send');
+      setText(use_rest, i18n.t('use_rest'));
       setShown(confirm, !!asking);
       setAttr(root, 'data-asking', asking || null);
       if (asking) setText(confirm, i18n.t(`confirm_${asking}`));

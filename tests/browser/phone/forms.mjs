@@ -60,6 +60,7 @@ const IDEA = 'معرض سنوي للجلود',
 /**
  * A tap is a label; `{after, label}`, the first such label that follows another; `{beside, action}`, the icon button in a label's row;
  * `{type, into}`, text for a field; or `{select, into}`, a value from a list. `submit` is a selector if the button's label varies.
+ * With `leaves_points`, Submit asks first.
  */
 export const FORMS = {
   choice: { method: 'plurality', count: 5, is_list: true, taps: [design], ballot: { choice: 'design' } },
@@ -84,7 +85,8 @@ export const FORMS = {
     params: { dots: 5, cap: 3 },
     count: 8,
     is_list: true,
-    taps: [lab, lab, loans].map((beside) => ({ beside, action: 'plus' })),
+    leaves_points: true,
+    taps: [lab, lab, water, loans, { beside: water, action: 'minus' }],
     ballot: { points: { lab: 2, loans: 1 } },
   },
   allocation: {
@@ -92,7 +94,7 @@ export const FORMS = {
     params: { total: 100 },
     count: 6,
     is_list: true,
-    taps: [{ beside: design, action: 'plus' }, { beside: water, action: 'plus' }, phrase('phone/points', 'spread')],
+    taps: [design, { beside: water, action: 'plus' }, phrase('phone/points', 'spread')],
     ballot: { points: { design: 50, water: 50 } },
   },
   quadratic: {
@@ -100,10 +102,8 @@ export const FORMS = {
     params: { credits: 20, negative: true },
     count: 6,
     is_list: true,
-    taps: [
-      { beside: lab, action: 'plus' },
-      { beside: training, action: 'minus' },
-    ],
+    leaves_points: true,
+    taps: [lab, { beside: training, action: 'minus' }],
     ballot: { points: { lab: 1, training: -1 } },
   },
   ranking: {

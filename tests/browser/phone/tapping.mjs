@@ -46,7 +46,8 @@ export async function tap(phone, step, lang) {
 }
 
 /** @param {import('../room/phone.mjs').Phone} phone @param {keyof FORMS} name @param {'ar'|'en'} lang */
-export function submit(phone, name, lang) {
+export async function submit(phone, name, lang) {
   const { submit: button = phrase('phone', 'send') } = FORMS[name];
-  return typeof button === 'string' ? phone.click(button) : tap(phone, button, lang);
+  await (typeof button === 'string' ? phone.click(button) : tap(phone, button, lang));
+  if (FORMS[name].leaves_points) await tap(phone, phrase('phone', 'confirm_send'), lang);
 }

@@ -73,8 +73,12 @@ export async function walkThrough(context, name, look) {
   }
 }
 
+/** The whole options that a list shows on a usual phone, by text size. */
+const LEAST_OPTIONS = { 100: 5, 130: 2, 200: 1 };
+
 /** What must hold for a form in a state and a view, beyond what holds everywhere. */
 export const expectedOf = (name, state, { width, height, percent }) => ({
   is_entered: state === 'filled' || state === 'page',
-  least_options: state === 'empty' && FORMS[name].is_list && width === 360 && height === 640 && percent === 100 ? 5 : 0,
+  least_options:
+    state === 'empty' && FORMS[name].is_list && width === 360 && height === 640 ? LEAST_OPTIONS[percent] : 0,
 });

@@ -24,7 +24,7 @@ export class Phone extends Person {
       const target = document.querySelector(where),
         box = target?.getBoundingClientRect();
       const seen = box && document.elementFromPoint(box.left + box.width / 2, box.top + box.height / 2);
-      if (seen?.closest('.dock, .head, .more-below, .tabs') && !target.contains(seen))
+      if (seen?.closest('.dock, .head, .line, .more-below, .tabs') && !target.contains(seen))
         target.scrollIntoView({ block: 'center', behavior: 'instant' });
     }, selector);
     await this.page.click(selector);
@@ -152,7 +152,15 @@ export class Phone extends Person {
     await this.click(`[data-action="${action}"]`);
   }
 
-  send = () => this.presses('send');
+  /** Submits, also if the page first reminds of unused points. */
+  async send() {
+    await this.presses('send');
+    await this.confirmsUnusedPoints();
+  }
+
+  async confirmsUnusedPoints() {
+    if (await this.#isShown('[data-asking="send"]')) await this.presses('confirm');
+  }
 
   async votes(ballot) {
     await this.marks(ballot);

@@ -89,7 +89,7 @@ export async function voteOnPhone(workshop, item) {
     await phone.page.raw.fill('main [data-category] :is(input, textarea)', ballot.words[0]);
   else await phone.marks(ballot);
   await workshop.screens.look(`${item.id} filled in`);
-  await phone.presses(Object.keys(ballot).length > 0 ? 'send' : 'abstain');
+  await (Object.keys(ballot).length > 0 ? phone.send() : phone.presses('abstain'));
   if (!scenario.survey) await phone.seesState('counted');
   record(workshop, item, ballot);
 }
@@ -179,7 +179,8 @@ export async function reopenResult(workshop) {
     revealed = (await workshop.state()).items.filter(
       ({ status, revealed: is_revealed }) => status === 'closed' && is_revealed,
     );
-  if (revealed.length === 0) return;
+  // A single result has no tab while it is on screen.
+  if (revealed.length <= Number(await isOnPage(phone, '[data-view="results"]'))) return;
   await phone.click('[data-action="results"]');
   await phone.sees(
     'the list has every revealed result',

@@ -3,7 +3,8 @@
 import { el, setAttr } from '../../shared/dom.js';
 import { iconElement } from '../paper.js';
 
-export const PLUS = 'M6 12h12M12 6v12';
+export const PLUS = 'M6 12h12M12 6v12',
+  MINUS = 'M6 12h12';
 
 /** A square button with an icon. @param {string} action @param {string} path of the icon @param {() => void} onclick */
 export const stepButton = (action, path, onclick) =>
@@ -14,18 +15,20 @@ export const createStepper = (onStep, middle = el('span', { class: 'points num',
   el(
     'span',
     { class: 'stepper' },
-    stepButton('minus', 'M6 12h12', () => onStep(-1)),
+    stepButton('minus', MINUS, () => onStep(-1)),
     middle,
     stepButton('plus', PLUS, () => onStep(1)),
   );
 
 /**
  * Names the buttons for screen readers, and dims one that would change nothing.
- * @param {Element} node has the stepper inside
+ * @param {Element} node has the two buttons inside
  * @param {{less: string, more: string, least: boolean, most: boolean}} state
  */
 export function showStepper(node, { less, more, least, most }) {
-  const [minus, , plus] = /** @type {Element} */ (node.querySelector('.stepper')).children;
+  const [minus, plus] = ['minus', 'plus'].map(
+    (action) => /** @type {Element} */ (node.querySelector(`[data-action="${action}"]`)),
+  );
   setAttr(minus, 'aria-label', less);
   setAttr(plus, 'aria-label', more);
   setAttr(minus, 'aria-disabled', least ? 'true' : null);

@@ -24,6 +24,7 @@ export const verbs = {
   abstain: 'survey_skip',
   ask_abstain: 'survey_ask_skip',
   confirm_abstain: 'survey_confirm_skip',
+  confirm_send: 'survey_next',
   unsent: 'survey_unsent',
   review_title: 'survey_review',
   change: 'survey_change',

@@ -58,6 +58,16 @@ test('what is missing before it can be sent', () => {
   assert.equal(choice.lack(item('approval', { min: 2 }), { approve: ['a', 'b'] }), null);
   assert.equal(dots.lack(item('dots', { dots: 5, use_all: true }), { points: { a: 3 } })?.[0], 'need_points');
   assert.equal(dots.lack(item('dots', { dots: 5 }), { points: { a: 3 } }), null);
+  assert.equal(dots.lack(item('dots', { dots: 5 }), { points: {} })?.[0], 'need_tap');
+});
+
+test('Submit reminds only of points that can still be given', () => {
+  const i18n = /** @type {any} */ ({ t: (/** @type {string} */ _, /** @type {{n: number}} */ { n }) => `${n} left` }),
+    five = item('dots', { dots: 5, cap: 2 }),
+    runoff = { ...five, options: five.options.slice(0, 2) };
+  assert.equal(dots.reminder?.(i18n, five, { points: { a: 2, b: 2 } }), '1 left');
+  assert.equal(dots.reminder?.(i18n, five, { points: { a: 2, b: 2, c: 1 } }), '');
+  assert.equal(dots.reminder?.(i18n, runoff, { points: { a: 2, b: 2 } }), '');
 });
 
 test('a kept draft loses what the item no longer offers, or what was for another method', () => {

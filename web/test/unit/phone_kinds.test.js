@@ -62,7 +62,7 @@ test('what is left is spread over the options that have points, or over all, and
   assert.deepEqual(allocation.lack(hundred, { points: { a: 60 } }), ['need_rest', { n: 40 }]);
   assert.equal(allocation.lack(hundred, { points: { a: 60, b: 40 } }), null);
   assert.equal(allocation.lack(item('allocation', { total: 100, exact: false }), { points: { a: 60 } }), null);
-  assert.equal(allocation.lack(hundred, { points: {} })?.[0], 'need_choice');
+  assert.equal(allocation.lack(hundred, { points: {} })?.[0], 'need_tap');
 });
 
 test('votes cost their squares, against as for, and never more than the credits', () => {
@@ -81,6 +81,16 @@ test('votes cost their squares, against as for, and never more than the credits'
   assert.equal(quadratic.lack(both, { points: { c: -2 } }), null);
   assert.equal(pointsOf(ten), quadratic, 'credits are what such votes are paid with');
   assert.equal(pointsOf(item('allocation', { total: 100 })), allocation);
+});
+
+test('Submit reminds of the rest of a sum, and of credits that still buy a vote', () => {
+  const i18n = /** @type {any} */ ({ t: (/** @type {string} */ _, /** @type {{n: number}} */ { n }) => `${n} left` }),
+    hundred = item('allocation', { total: 100, exact: false }),
+    ten = { ...item('quadratic', { credits: 10, negative: true }), options: options.slice(0, 2) };
+  assert.equal(allocation.reminder?.(i18n, hundred, { points: { a: 60 } }), '40 left');
+  assert.equal(allocation.reminder?.(i18n, hundred, { points: { a: 100 } }), '');
+  assert.equal(quadratic.reminder?.(i18n, ten, { points: { a: 3 } }), '1 left');
+  assert.equal(quadratic.reminder?.(i18n, ten, { points: { a: 2, b: -2 } }), '');
 });
 
 test('ranking: in the order of the taps, up to the limit, each place once', () => {

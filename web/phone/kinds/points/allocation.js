@@ -63,7 +63,7 @@ export const allocation = {
   fitting: fittingPoints,
   lack(item, ballot) {
     const left = rest(item, ballot);
-    if (left === total(item)) return ['need_choice'];
+    if (left === total(item)) return ['need_tap'];
     return left > 0 && exact(item) ? ['need_rest', { n: left }] : null;
   },
   rule: (i18n, item) => i18n.t(exact(item) ? 'rule_allocation' : 'rule_allocation_most', { n: total(item) }),
@@ -80,6 +80,7 @@ export const allocation = {
         : undefined;
     return { text: i18n.t('left_points', { n: left }), given: all - left, all, bar: true, act: help };
   },
+  reminder: (i18n, item, ballot) => (rest(item, ballot) > 0 ? i18n.t('ask_points', { n: rest(item, ballot) }) : ''),
   unused: (i18n, item, ballot) =>
     rest(item, ballot) > 0 ? i18n.t('points_unused', { count: rest(item, ballot) }) : '',
   lines: (i18n, item, ballot) =>

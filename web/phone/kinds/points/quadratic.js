@@ -1,7 +1,7 @@
 // Votes that cost their squares, from a fixed number of credits: each row shows what its votes cost, and the thumb's line
 // what is left. Where the rule allows it, votes go below zero, against an option, at the same price.
 
-import { el, setShown, setText } from '../../../shared/dom.js';
+import { el, setText } from '../../../shared/dom.js';
 import { createStepper, showStepper } from '../../controls/stepper.js';
 import { createRows, linesOf, rowElement } from '../../paper.js';
 import { fittingPoints, pointsOf, stepLabels, withPoints, withSpeech } from './dots.js';
@@ -34,13 +34,18 @@ const said = (i18n, votes) => i18n.t(votes < 0 ? 'votes_against' : 'votes_for', 
 /** @type {import('../../kinds.js').Kind} */
 export const quadratic = {
   fitting: fittingPoints,
-  lack: (_, ballot) => (Object.keys(ballot.points ?? {}).length ? null : ['need_choice']),
+  lack: (_, ballot) => (Object.keys(ballot.points ?? {}).length ? null : ['need_tap']),
   rule: (i18n, item) =>
     i18n.t('rule_quadratic', { n: credits(item) }) + (item.params?.negative ? ` ${i18n.t('rule_against')}` : ''),
   left(i18n, item, ballot) {
     const all = credits(item),
       left = unspent(item, ballot);
     return { text: i18n.t('left_credits', { n: left }), given: all - left, all, bar: true };
+  },
+  reminder(i18n, item, ballot) {
+    const left = unspent(item, ballot),
+      can_spend = item.options?.some(({ id }) => price(Math.abs(pointsOf(ballot, id)), 1) <= left);
+    return can_spend ? i18n.t('left_credits', { n: left }) : '';
   },
   lines: (i18n, item, ballot) =>
     linesOf(i18n, item, (id) => pointsOf(ballot, id) !== 0 && said(i18n, pointsOf(ballot, id))),
@@ -67,7 +72,6 @@ export const quadratic = {
           i18n.number(votes).replace('-', '\u2212'),
         );
         setText(cost, i18n.t('votes_cost', { n: votes * votes }));
-        setShown(cost, votes !== 0);
         showStepper(node, {
           ...stepLabels(i18n, row, 'vote'),
           least: (votes === 0 && !item.params?.negative) || price(votes, -1) > left,
