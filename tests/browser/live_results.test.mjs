@@ -135,7 +135,7 @@ inEachEngine(
         remote = await facilitator(t, running),
         [other] = await voters(t, running, [null]);
       await remote.act('open', { item: 'live' });
-      await reads(phone, 'someone who sees you submit');
+      await reads(phone, 'can reveal your answer');
       other.cast('live', { choice: 'a' });
       await stage.showsCounts({ a: 1, b: 0 });
       await remote.act('freeze');

@@ -296,7 +296,7 @@ test('a form warns that results are live only if the room sees each ballot arriv
   ]) {
     const whole = withVote(settings),
       { running } = await hall(t, whole, whole.items[0].id);
-    assert.equal((await join(running)).text.includes('someone who sees you submit'), warns);
+    assert.equal((await join(running)).text.includes('can reveal your answer'), warns);
   }
 });
 
