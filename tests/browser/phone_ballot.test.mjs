@@ -232,19 +232,24 @@ inEachEngine(
     });
 
     test('when the Arabic font arrives, which waits until the ballot has gone', async (t) => {
-      const { running } = await openVote(t, 'dots', { first_option: `${LONG_OPTION.ar} `.repeat(3) }),
+      const { running } = await openVote(t, 'dots'),
         phone = await newPhone(place, t),
         release = await holdBack(phone, /woff2/);
       await phone.page.open(running.address('phone', { lang: 'ar' }));
       await seesResultsModule(phone);
+      // Enlarged, it breaks lines elsewhere than the system's font, whichever that is.
       await phone.page.eval(() => {
         const { add } = document.fonts;
-        document.fonts.add = (font) => add.call(document.fonts, (window.font = font));
+        document.fonts.add = (font) => {
+          window.font = Object.assign(font, { sizeAdjust: '150%' });
+          return add.call(document.fonts, font);
+        };
       });
       const before = await boxesOf(phone);
       release();
       await phone.sees('the font has loaded', () => !!window.font);
       await assertStill(phone, before);
+      assert.equal(await phone.page.eval(() => document.fonts.has(window.font)), false);
       await phone.votes({ points: { lab: 1 } });
       await phone.sees('the page has the font', () => document.fonts.has(window.font));
     });
