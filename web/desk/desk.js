@@ -14,13 +14,13 @@
 //                 countdown, countdown-SECONDS, countdown-start, countdown-more, countdown-stop, then-warn, then-close;
 //                 mode-NAME, select, quick-question, method-NAME, save, save-open, edit, amend, ask-again, make-anonymous;
 //                 Prepare: add, add-KIND (first-add-KIND in an empty agenda), more-methods, paste-agenda, undo, redo, duplicate-item, remove, remove-sure,
-//                 setting-NAME, results-NAME, option-details, toggle-shuffle, toggle-plain, toggle-weights, discard, preview-projector, preview-result, preview-phone,
+//                 setting-NAME, results-NAME, option-details, toggle-shuffle, toggle-plain, toggle-sub-points, include-line, toggle-weights, discard, preview-projector, preview-result, preview-phone,
 //                 edit-in-LANG, translations, confirm-translation, same-meaning, make-original, save-translations, open-translations,
 //                 open-agenda-file, pasted-kind, split-pasted, join-pasted, reverse-scale, checklist, clean-start;
 //                 Results: download-FORMAT, chart-png, chart-svg, chart-copy, save-head-count; cut-all, cut-groups, round-NUMBER, show-round, show-current-round, sort, privacy;
 //                 addresses, copy-PAGE, visit-PAGE, open-stage, open-wall, open-records, language, theme, full, keys, toggle-singles, dismiss, pane-NAME;
 //                 door-lock, door-unlock, late, late-sure, late-back, cover (with data-word), uncover, undo-cover;
-//                 sort-ideas, sort-join, sort-new, sort-next, sort-cover, sort-undo, sort-finish, open-topic, save-topic, sort-part-text, flip-chart, carry-topics;
+//                 sort-ideas, sort-join, sort-new, sort-next, sort-cover, sort-undo, sort-finish, open-topic, save-topic, sort-part-text, flip-chart, join-equal-topics, carry-topics;
 //                 carry (what goes on the next ballot), carry-tick, carry-none, carry-all, carry-take, carry-pass; hands, tablet, cards; as-cards, as-cloud;
 //                 merge-skip; project-add, project-hide, project-show, project-save, project-restore, project-translate,
 //                 project-hide-answer, project-mine, project-theirs; links; conflict-mine, conflict-theirs, dismiss-wake,

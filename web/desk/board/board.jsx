@@ -10,6 +10,7 @@ import { useDrag } from '../components/use_drag.js';
 import { categoriesFor } from '../ideas/categories.js';
 import { DEFAULT_REASON } from '../ideas/hidden_texts.jsx';
 import { IdeaText, Queue, TopicCard } from './cards.jsx';
+import { equalTopics } from './equal_topics.js';
 import { findTopics, similarTopic } from './finding.js';
 import { pasteFlipChart } from './flip_chart_dialog.jsx';
 import { boardCommand } from './keys.js';
@@ -171,6 +172,7 @@ function LoadedBoard({ item, session }) {
           onInput={({ currentTarget }) => setQuery(currentTarget.value)}
         />
         <div class="sorting-scroll">
+          <EqualTopics topics={topics} session={session} />
           <Status
             text={
               typed && unnamed
@@ -212,6 +214,19 @@ function LoadedBoard({ item, session }) {
           )}
         </div>
       </section>
+    </div>
+  );
+}
+
+/** Offers to join two topics that have one title. @param {{topics: Topic[], session: BoardProps['session']}} props */
+function EqualTopics({ topics, session }) {
+  const { t } = useDesk(),
+    { first, repeat } = equalTopics(topics) ?? {};
+  if (!first || !repeat) return null;
+  return (
+    <div class="sorting-equal row" data-warning="equal-topics">
+      <p role="alert">{t('board_equal', { title: first.text })}</p>
+      <Button act="join-equal-topics" label={t('board_join')} run={() => session.join(repeat, first)} />
     </div>
   );
 }

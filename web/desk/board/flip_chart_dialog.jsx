@@ -2,11 +2,13 @@
 
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { categoriesOf } from '../../shared/categories.js';
+import { bareForm } from '../../shared/same_form.js';
 import { useDesk } from '../components/context.js';
 import { ConfirmDialog, showDialog } from '../components/dialog.jsx';
 import { SelectField, TextField } from '../components/fields.jsx';
 import { Status } from '../components/text.jsx';
-import { readFlipChart } from './flip_chart.js';
+import { ListChoices, ListOptions } from '../paste/list/list_preview.jsx';
+import { readList } from '../paste/list/read_list.js';
 import { TEXT_LENGTH_MAX } from './rules.js';
 import { newsText } from './use_session.js';
 
@@ -24,9 +26,16 @@ function FlipChartDialog({ item, session, onClosed }) {
   const { t, i18n } = useDesk(),
     categories = categoriesOf(item),
     [text, setText] = useState(drafts.get(session) ?? ''),
+    [choices, setChoices] = useState(
+      /** @type {import('../paste/list/read_list.js').Choices} */ ({ sub_points: true }),
+    ),
     [category, setCategory] = useState(session.view.category ?? categories[0]?.id);
   useLayoutEffect(() => () => queueMicrotask(onClosed), [onClosed]);
-  const ideas = readFlipChart(text),
+  const list = readList(text, { ...choices, titled: true, repeats: true }),
+    // The server refuses an idea that has nothing but punctuation.
+    ideas = list.options
+      .map((option) => (option.detail ? `${option.text}: ${option.detail}` : option.text))
+      .filter((idea) => bareForm(idea.replace(/\p{M}|\u0640/gu, '')) !== ''),
     long = ideas.find((idea) => idea.length > TEXT_LENGTH_MAX);
 
   /** @param {string} typed */
@@ -67,6 +76,10 @@ function FlipChartDialog({ item, session, onClosed }) {
         onChange={keep}
       />
       <Status text={ideas.length > 0 && t('ideas', { n: ideas.length })} />
+      {list.is_changed && <ListOptions options={ideas.map((idea) => ({ text: idea, detail: '' }))} />}
+      <div>
+        <ListChoices list={list} choices={choices} onChange={(part) => setChoices({ ...choices, ...part })} />
+      </div>
     </ConfirmDialog>
   );
 }

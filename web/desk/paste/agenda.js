@@ -18,7 +18,8 @@ import {
   mentionsWriting,
 } from './agenda_marks.js';
 import { readTable } from './agenda_table.js';
-import { headingOf, readList } from './paste.js';
+import { withoutColon } from './list/line.js';
+import { readList } from './list/read_list.js';
 
 /** @typedef {import('./agenda_line.js').Line} Line */
 /** @typedef {'plurality' | 'approval' | 'borda' | 'rating' | 'number' | 'words' | 'slide'} PastedKind */
@@ -290,16 +291,16 @@ export function readAgenda(pasted) {
       skipped.push(...hints);
       scale = section.legend ?? scale;
       if (found.kind === 'slide' || found.kind === 'words') {
-        const title = headingOf(head.text) || head.text || texts.shift(),
+        const title = withoutColon(head.text) || head.text || texts.shift(),
           is_personal = found.kind === 'words' && asksPersonal(head.text);
         return title
           ? { section, title, kind: found.kind, options: [head.time, ...texts].filter(Boolean), notes, is_personal }
           : [];
       }
       // Marks were taken off each line, unless it came from a cell.
-      const { lines } = readList((found.options ?? texts).join('\n'), { titled: true });
-      skipped.push(...lines.filter(({ left }) => left === 'twin').map((line) => line.text));
-      const options = lines.filter(({ left }) => left !== 'twin' && left !== 'signs').map((line) => line.text),
+      const listed = readList((found.options ?? texts).join('\n'), { titled: true, by_line: true });
+      skipped.push(...listed.skipped.filter(({ reason }) => reason !== 'signs').map((line) => line.text));
+      const options = listed.options.map((option) => option.text),
         is_single_row = found.options && texts.length === 1 && section.scale;
       // A legend explains the scale of the statements that follow it.
       if (
@@ -310,7 +311,9 @@ export function readAgenda(pasted) {
         !list
       )
         scale = options;
-      const title = is_single_row ? texts[0] : headingOf(head.text) || head.text || options.join(' · ').slice(0, 100);
+      const title = is_single_row
+        ? texts[0]
+        : withoutColon(head.text) || head.text || options.join(' · ').slice(0, 100);
       return {
         section,
         title,

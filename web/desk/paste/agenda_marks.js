@@ -29,11 +29,11 @@ export const plainForm = (text) =>
     .trim()} `;
 
 /** @param {string} key @returns {string[]} its phrases between bars, in all languages */
-const phrasesOf = (key) =>
+export const phrasesOf = (key) =>
   LANGS.flatMap((lang) => String(words[lang][key]).split('|')).map((one) => plainForm(one).trim());
 
 /** @param {string} key of phrases between bars @returns {(text: string) => boolean} whether a text has one, in any language */
-function mentions(key) {
+export function mentions(key) {
   const phrases = phrasesOf(key);
   return (text) => {
     const form = plainForm(text);

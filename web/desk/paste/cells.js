@@ -24,22 +24,46 @@ export function linesIn(text) {
     .filter((line) => line !== '');
 }
 
-/** @param {string} text @returns {string[][]} rows that say something, of trimmed cells without line breaks */
+/**
+ * @typedef {object} Row
+ * @property {string[]} cells trimmed, and without line breaks
+ * @property {number} indent in spaces
+ * @property {boolean} follows_blank an empty line comes before the row
+ */
+
+const TAB_WIDTH = 4;
+
+/** @param {string} text @returns {Row[]} the rows that say something */
 export function rowsIn(text) {
-  /** @type {string[][]} */
-  const rows = [[]];
-  let at = 0;
+  /** @type {Row[]} */
+  const rows = [];
+  /** @type {string[]} */
+  let cells = [];
+  let at = text.startsWith('\uFEFF') ? 1 : 0,
+    start = 0,
+    follows_blank = false;
   while (at <= text.length) {
     const quoted = quotedAt(text, at);
     const end = quoted === null ? nextSign(text, at) : at + quoted.length;
     const cell = quoted === null ? text.slice(at, end) : quoted.slice(1, -1).replace(/""/gu, '"');
     // One cell that holds many lines is the list itself.
-    if (quoted !== null && trimmed(text) === quoted) return linesIn(cell).map((line) => [line]);
-    rows[rows.length - 1].push(linesIn(cell).join(' ').replace(/\t/gu, ' '));
-    if (text[end] !== '\t') rows.push([]);
+    if (quoted !== null && trimmed(text) === quoted) return rowsIn(cell);
+    cells.push(linesIn(cell).join(' ').replace(/\t/gu, ' '));
     at = end + (text.startsWith('\r\n', end) ? 2 : 1);
+    if (text[end] === '\t') continue;
+    const is_blank = cells.every((one) => one === '');
+    if (!is_blank) rows.push({ cells, indent: indentOf(text.slice(start, end)), follows_blank });
+    follows_blank = is_blank;
+    cells = [];
+    start = at;
   }
-  return rows.filter((row) => row.some((cell) => cell !== ''));
+  return rows;
+}
+
+/** @param {string} line */
+function indentOf(line) {
+  const [space = ''] = /^[\t\p{Zs}]*/u.exec(line.replace(/\p{Cf}/gu, '')) ?? [];
+  return space.replace(/\t/gu, ' '.repeat(TAB_WIDTH)).length;
 }
 
 /** A cell in quotation marks that a spreadsheet put there; a slogan keeps its own. @param {string} text @param {number} at @returns {string | null} */

@@ -17,6 +17,12 @@ export const spellingOf = (text) => ({
 /** Vowel marks are optional, but where both texts have them they tell words apart. @param {Spelling} a @param {Spelling} b */
 export const isSameWording = (a, b) => a.form === b.form && (!a.vowels || !b.vowels || a.vowels === b.vowels);
 
+/** @param {string[]} texts @returns {number[]} for each text, the position of the first that says the same */
+export function firstEquals(texts) {
+  const spellings = texts.map(spellingOf);
+  return spellings.map((spelling) => spellings.findIndex((other) => isSameWording(other, spelling)));
+}
+
 /**
  * The same wording, or one long word with an inner letter added, dropped or swapped with its neighbour. A replaced letter does not
  * count (Iceland, Ireland), nor does any change to a number, a short word or either end of a word (employer, employee).

@@ -3,9 +3,8 @@
 import { OPEN_ANSWERS, YES_AND_NO, hasCosts } from '../editor/catalogue.js';
 import { withIds, withTableNumbers } from '../editor/ids.js';
 import { firstPurpose, purposeAfterChange, purposeFields } from '../editor/purpose.js';
-import { linesIn } from '../paste/cells.js';
 import { splitCosts } from '../paste/costs.js';
-import { isChanged, readList } from '../paste/paste.js';
+import { isList, readList } from '../paste/list/read_list.js';
 import { byLanguage, originalOf, titleLanguages } from '../translations/languages.js';
 import { figureFieldOf, kindOfDraft, rulesOf, withValue } from './item_draft.js';
 import { ownText, tidy, withText, withTitle } from './texts.js';
@@ -18,9 +17,11 @@ import { ownText, tidy, withText, withTitle } from './texts.js';
  * @property {Definition} before the draft's value
  * @property {string} [list] the options, unless it names a quarter of a SWOT board
  * @property {boolean} [plain] lines are taken as they are
+ * @property {boolean} [sub_points] the sub-points are the options
+ * @property {string[]} [included] skipped lines that are wanted after all
  * @property {import('../paste/costs.js').Point} [point] the decimal separator, if the facilitator was asked
- * @property {boolean} [is_changed] reading it plainly would give other rows
- * @property {{text: string, left: string, sameAs: number | null}[]} [skipped]
+ * @property {import('../paste/list/read_list.js').List} [read] how the text was read
+ * @property {string[]} [extra] the lines of a translation that no row took
  * @property {string} [ambiguous] an amount that can be read in two ways
  */
 
@@ -68,42 +69,39 @@ export function newRows({ opened, value, languages, suffix }, rows, prefix, text
 const withMoney = (draft, money) =>
   money ? { ...draft, rules: { ...draft.rules, [draft.method]: { ...rulesOf(draft), money } } } : draft;
 
+/** @param {Definition} row @param {string} detail @param {Draft['languages']} languages @returns {Definition} */
+const withDetail = (row, detail, languages) =>
+  detail ? { ...row, detail: withText(row.detail ?? '', detail, languages) } : row;
+
 /** Replaces the empty rows. A heading becomes the question if there is none. @param {Draft} draft @param {Paste} paste @returns {Draft} */
 export function pasteOptions(draft, paste) {
-  const { text, at, before, plain, point } = paste;
-  const reading = {
+  const { text, at, before, plain, sub_points, included, point } = paste;
+  const read = readList(text, {
+      ...{ plain, sub_points, included, point },
       costs: hasCosts(kindOfDraft(draft)),
       titled: tidy(before.title) !== undefined,
-      point,
       figures: figureFieldOf(draft),
-    },
-    as_typed = readList(text, { ...reading, plain: true }),
-    cleaned = readList(text, reading),
-    { lines, question, money } = plain ? as_typed : cleaned;
+    }),
+    { options, question, money } = read;
   const [head, tail] = [before.options.slice(0, at), before.options.slice(at)].map((rows) =>
     rows.filter((/** @type {Definition} */ row) => tidy(row.text) || row.image),
   );
-  const kept = lines.filter(({ left }) => left === ''),
-    title = question ? withTitle('', question, draft.languages) : before.title;
+  const title = question ? withTitle('', question, draft.languages) : before.title;
   // A pasted question chooses the language of its options, as a typed one does.
   const near = titleLanguages({ ...before, title }, draft.languages.all),
     lang = (draft.languages.follows_title && near[0]) || draft.languages.lang;
+  const languages = { ...draft.languages, lang, near };
   const rows = newRows(
-    { ...draft, languages: { ...draft.languages, lang, near } },
+    { ...draft, languages },
     [...head, ...tail],
     optionPrefix(draft.method),
-    kept.map((line) => line.text),
-  );
-  const costs = Object.fromEntries(rows.map(({ id }, row) => [id, kept[row].cost ?? kept[row].amount ?? '']));
+    options.map((option) => option.text),
+  ).map((row, index) => withDetail(row, options[index].detail, languages));
+  const costs = Object.fromEntries(rows.map(({ id }, row) => [id, options[row].cost ?? options[row].amount ?? '']));
   return {
     ...withValue(withMoney(draft, money), { title, options: [...head, ...rows, ...tail] }),
     costs: { ...draft.costs, ...costs },
-    paste: {
-      ...paste,
-      is_changed: isChanged(cleaned, as_typed),
-      skipped: lines.filter(({ left }) => left !== '' && !(left === 'heading' && question)),
-      ambiguous: paste.ambiguous ?? lines.find(({ open }) => open)?.amount,
-    },
+    paste: { ...paste, read, ambiguous: paste.ambiguous ?? options.find(({ open }) => open)?.amount },
   };
 }
 
@@ -117,16 +115,19 @@ export function isTranslating({ value, languages: { lang, all, near } }, { id, t
 export function pasteTranslations(draft, list, at, text) {
   const { value, languages } = draft,
     is_options = list === 'options',
-    lines = readList(text, { titled: true }).lines.filter(({ left }) => left !== 'signs');
+    { options: lines, skipped } = readList(text, { titled: true, repeats: true });
   /** @type {Definition[]} */
   const old = is_options ? value.options : value.lines[list];
-  const rows = old.map((row, index) =>
-    lines[index - at] ? { ...row, text: withText(row.text, lines[index - at].text, languages) } : row,
-  );
-  const skipped = lines.slice(old.length - at).map((line) => ({ ...line, left: 'extra' }));
+  const rows = old.map((row, index) => {
+    const line = lines[index - at];
+    if (!line) return row;
+    const translated = { ...row, text: withText(row.text, line.text, languages) };
+    return row.detail ? withDetail(translated, line.detail, languages) : translated;
+  });
+  const extra = [...skipped, ...lines.slice(old.length - at)].map((line) => line.text);
   return {
     ...withValue(draft, is_options ? { options: rows } : { lines: { ...value.lines, [list]: rows } }),
-    paste: { text, at, list, before: value, skipped },
+    paste: { text, at, list, before: value, extra },
   };
 }
 
@@ -136,10 +137,8 @@ export function pasteTranslations(draft, list, at, text) {
  * @param {Draft} draft @param {string} text
  */
 export function isWholeVote({ value }, text) {
-  const lines = linesIn(text),
-    is_empty = !tidy(value.title) && !value.options?.some((/** @type {Definition} */ row) => tidy(row.text));
-  const asks = (/** @type {string} */ line) => /[?؟:]$/u.test(line);
-  return is_empty && lines.length > 2 && (asks(lines[0]) || !lines.some(asks));
+  const is_empty = !tidy(value.title) && !value.options?.some((/** @type {Definition} */ row) => tidy(row.text));
+  return is_empty && isList(text);
 }
 
 /** @param {Draft} draft @param {string} type of a question @param {boolean} is_survey @returns {Draft} */

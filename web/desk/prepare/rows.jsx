@@ -11,6 +11,7 @@ import { UserText } from '../components/text.jsx';
 import { hasCosts } from '../editor/catalogue.js';
 import { ImageField } from '../images/image_field.jsx';
 import { linesIn } from '../paste/cells.js';
+import { ListChoices } from '../paste/list/list_preview.jsx';
 import { kindOfDraft, withValue } from './item_draft.js';
 import { isTranslating, newRows, optionPrefix, pasteOptions, pasteTranslations } from './paste_options.js';
 import { textAttributes, useDraft } from './text_field.jsx';
@@ -89,7 +90,7 @@ function OptionDetails({ draft, row, change }) {
 /** What was done to a pasted list, and the other ways to read it. @param {{draft: Draft, paste: import('./paste_options.js').Paste}} props */
 function PasteNotes({ draft, paste }) {
   const { t, edit } = useDraft(draft),
-    { ambiguous = '', skipped = [] } = paste,
+    { ambiguous = '', extra = [] } = paste,
     sign = ambiguous.includes(',') ? ',' : '.';
   const read = (/** @type {Partial<typeof paste>} */ how) => edit((now) => pasteOptions(now, { ...paste, ...how }));
   /** @type {Record<string, import('../paste/costs.js').Point>} */
@@ -98,19 +99,12 @@ function PasteNotes({ draft, paste }) {
   const question = t('which_point', { amount: ambiguous });
   return (
     <div class="small" data-part="paste-notes">
-      {skipped.map(({ text, left, sameAs }, at) => (
+      {extra.map((text, at) => (
         <p key={at} class="soft">
-          <bdi>{text}</bdi>: {t(`left_${left}`, { n: (sameAs ?? 0) + 1 })}
+          <bdi>{text}</bdi>: {t('left_extra')}
         </p>
       ))}
-      {paste.is_changed && (
-        <Checkbox
-          label={t('list_plain')}
-          act="toggle-plain"
-          checked={!!paste.plain}
-          onChange={(plain) => read({ plain })}
-        />
-      )}
+      {paste.read && <ListChoices list={paste.read} choices={paste} onChange={read} />}
       {ambiguous && <p>{question}</p>}
       {ambiguous && (
         <Choice

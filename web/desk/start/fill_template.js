@@ -2,45 +2,59 @@
 
 import { westernDigits } from '../../shared/numbers.js';
 import { OPTIONS_MAX } from '../editor/draft.js';
-import { readList } from '../paste/paste.js';
+import { readList } from '../paste/list/read_list.js';
 
 /** @typedef {import('./templates.js').Agenda} Agenda */
 /** @typedef {import('./templates.js').Field} Field */
-/** @typedef {import('../paste/paste.js').Line} Line */
+/** @typedef {import('../paste/list/read_list.js').List} List */
+/** @typedef {import('./templates.js').TemplateItem} TemplateItem */
+/** @typedef {Record<Field, string> & {cards?: boolean, seats: string | null, choices: import('../paste/list/read_list.js').Choices}} Typed `seats` is null until the user changes the number to adopt */
+/** @typedef {{at: Field | 'seats', key: string}} Wrong */
 
 const ELIGIBLE_MAX = 1_000_000;
 
 /** About a third of a long list and half of a short one, and at most five. @param {number} options at least 2 */
 export const adoptedCount = (options) => Math.min(5, Math.floor(options / 2), Math.max(3, Math.ceil(options / 3)));
 
+/** @param {TemplateItem} item @param {List} list @param {string | null} typed_seats @returns {{item: TemplateItem, wrong?: Wrong}} */
+function withList(item, list, typed_seats) {
+  const options = list.options.map(({ text, detail }, index) => ({
+      id: `o${index + 1}`,
+      text,
+      ...(detail && { detail }),
+    })),
+    filled = { ...item, title: list.question ?? item.title, options };
+  if (options.length < 2 || options.length > OPTIONS_MAX)
+    return { item: filled, wrong: { at: 'options', key: 'start_options_wrong' } };
+  if (typeof item.params?.seats !== 'number') return { item: filled };
+  const seats = typed_seats?.trim() ? Number(westernDigits(typed_seats.trim())) : adoptedCount(options.length);
+  if (!Number.isInteger(seats) || seats < 1 || seats > options.length)
+    return { item: filled, wrong: { at: 'seats', key: 'start_seats_wrong' } };
+  return { item: { ...filled, params: { ...item.params, seats } } };
+}
+
 /**
- * An empty question or list keeps the template's own.
- * @param {{agenda: Agenda, fields: Field[]}} template @param {Record<Field, string> & {cards?: boolean}} typed
- * @returns {{agenda: Agenda, wrong?: {at: Field, key: string}, skipped?: Line[]}} `skipped`: the lines that became no option
+ * An empty question keeps the template's own. The template's options stay only with that question.
+ * @param {{agenda: Agenda, fields: Field[]}} template @param {Typed} typed
+ * @returns {{agenda: Agenda, wrong?: Wrong, list?: List}} `list`: how the options were read
  */
 export function fillTemplate({ agenda, fields }, typed) {
   if (fields.length === 0) return { agenda };
-  const first = { ...agenda.items[0] };
-  /** @type {Line[]} */
-  let skipped = [];
-  if (typed.question.trim() !== '') first.title = typed.question.trim();
-  if (fields.includes('options') && typed.options.trim() !== '') {
-    const { lines: all, question } = readList(typed.options, { titled: typed.question.trim() !== '' });
-    const lines = all.filter(({ left }) => left === '');
-    if (lines.length < 2 || lines.length > OPTIONS_MAX)
-      return { agenda, wrong: { at: 'options', key: 'start_options_wrong' } };
-    if (question !== null) first.title = question;
-    first.options = lines.map(({ text }, index) => ({ id: `o${index + 1}`, text }));
-    skipped = all.filter(({ left }) => left !== '' && !(left === 'heading' && question));
-    if (typeof first.params?.seats === 'number') first.params = { ...first.params, seats: adoptedCount(lines.length) };
+  const question = typed.question.trim(),
+    [example, ...others] = agenda.items,
+    first = { ...example, title: question || example.title };
+  if (fields.includes('options') && (question || typed.options.trim())) {
+    const list = readList(typed.options, { ...typed.choices, titled: question !== '' }),
+      { item, wrong } = withList(first, list, typed.seats);
+    return { agenda: { ...agenda, items: [item, ...others] }, wrong, list };
   }
-  const filled = { ...agenda, items: [first, ...agenda.items.slice(1)] };
-  if (!fields.includes('eligible')) return { agenda: filled, skipped };
+  const filled = { ...agenda, items: [first, ...others] };
+  if (!fields.includes('eligible')) return { agenda: filled };
   // Without a number, the valid cards are the members.
   const members =
     typed.cards && typed.eligible.trim() === '' ? undefined : Number(westernDigits(typed.eligible.trim()));
   if (members !== undefined && !(Number.isInteger(members) && members >= 1 && members <= ELIGIBLE_MAX))
     return { agenda, wrong: { at: 'eligible', key: 'start_eligible_wrong' } };
   const admission = typed.cards && { settings: { ...agenda.settings, admission: 'cards' } };
-  return { agenda: { ...filled, meeting: { ...agenda.meeting, members }, ...admission }, skipped };
+  return { agenda: { ...filled, meeting: { ...agenda.meeting, members }, ...admission } };
 }

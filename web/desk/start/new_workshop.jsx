@@ -2,23 +2,24 @@
 
 import { useMemo, useRef, useState } from 'preact/hooks';
 import { languageName } from '../../shared/language_choice.js';
-import { LANGS } from '../../shared/languages.js';
 import { ruleParts } from '../../shared/rules.js';
 import { Button } from '../components/button.jsx';
 import { useI18n } from '../components/context.js';
-import { Checkbox, Disclosure, SelectField, TextField } from '../components/fields.jsx';
+import { Checkbox, Disclosure, TextField } from '../components/fields.jsx';
 import { joinFacts } from '../components/format.js';
-import { ErrorText } from '../components/text.jsx';
+import { ErrorText, Note } from '../components/text.jsx';
 import { createBegun } from '../editor/begun.js';
 import { kindOf } from '../editor/catalogue.js';
 import { headOf, newHead, withFirst } from '../editor/head_draft.js';
 import { displayOf, withWeightProtection } from '../editor/result_display.js';
 import { withStockTranslations } from '../editor/stock_texts.js';
 import { withWordLanguages } from '../editor/word_languages.js';
+import { isList, readList } from '../paste/list/read_list.js';
 import { withAnotherLanguage } from '../settings/language_list.js';
 import { WorkshopFields } from '../settings/workshop_fields.jsx';
 import { isMostlyArabic } from '../translations/languages.js';
 import { openWorkshop, prepareWorkshop } from './admin_api.js';
+import { BallotPreview } from './ballot_preview.jsx';
 import { PlannedField, WorkspaceField } from './details_dialogs.jsx';
 import { fillTemplate } from './fill_template.js';
 import { TemplateList } from './template_list.jsx';
@@ -35,6 +36,8 @@ const emptyDraft = () => ({
   template: TEMPLATES[0].id,
   question: '',
   options: '',
+  choices: /** @type {import('../paste/list/read_list.js').Choices} */ ({}),
+  seats: /** @type {string | null} */ (null),
   eligible: '',
   cards: false,
   planned: '',
@@ -53,7 +56,7 @@ function withLanguage(i18n, { fields }, typed) {
 
 /** @param {I18n} i18n @param {Template} template @param {Draft} draft */
 function agendaOf(i18n, template, draft) {
-  const { agenda, wrong, skipped } = fillTemplate(template, draft),
+  const { agenda, wrong, list } = fillTemplate(template, draft),
     question = isSingleVote(template) && agenda.items[0].title,
     // Only a typed question is a plain string.
     default_title = typeof question === 'string' ? question : agenda.title;
@@ -68,7 +71,7 @@ function agendaOf(i18n, template, draft) {
   return {
     agenda: { ...agenda, ...head.what, ...kept, languages, items },
     mistake: wrong ?? head.wrong[0],
-    skipped,
+    list,
     default_title,
   };
 }
@@ -93,7 +96,8 @@ export function NewWorkshop({ page, is_first, children }) {
   const template = TEMPLATES.find(({ id }) => id === typed.template) ?? TEMPLATES[0],
     is_single = isSingleVote(template),
     draft = withLanguage(i18n, template, typed),
-    made = agendaOf(i18n, template, draft);
+    made = agendaOf(i18n, template, draft),
+    list = draft.options.trim() === '' ? undefined : made.list;
   const placement = { planned: draft.planned, workspace: place.workspace || chosen_workspace };
 
   /** @param {Partial<Draft>} part */
@@ -101,6 +105,10 @@ export function NewWorkshop({ page, is_first, children }) {
     const next = { ...typed, ...part };
     // A first language that nobody chose must not stay behind when the text changes.
     if (part.languages && !next.chosen) next.languages = part.languages.slice(1);
+    const is_replaced = part.chosen && !typed.chosen && !draft.languages.includes(next.languages[0]);
+    if (is_replaced) next.languages = next.languages.filter((lang) => lang !== draft.languages[0]);
+    // The choices were made for the list that is now gone.
+    if (part.options?.trim() === '') Object.assign(next, { choices: {}, seats: null });
     saved.keep(next);
     setTyped(next);
     setProblem('');
@@ -166,45 +174,44 @@ export function NewWorkshop({ page, is_first, children }) {
   );
   return (
     <div class="start-columns">
-      <form class="start-form card stack" id="new-workshop" ref={form} noValidate onSubmit={submit}>
-        <h2>{nameOf(i18n, template)}</h2>
-        {template.fields.length > 0 && <TemplateFields template={template} draft={draft} onChange={change} />}
-        {is_single ? <VoteSummary made={made} /> : name_and_date}
-        <ErrorText>{problem}</ErrorText>
-        <div class="start-create row">
-          <SelectField
-            name="workshop-language"
-            label={i18n.t('start_language')}
-            value={draft.languages[0]}
-            options={[...new Set([...LANGS, ...draft.languages])].map((lang) => [lang, languageName(lang)])}
-            onChange={(lang) =>
-              change({
-                languages: withFirst(lang, draft.languages.slice(draft.languages.includes(lang) ? 0 : 1)),
-                chosen: true,
-              })
-            }
-          />
-          {!place.workspace && <WorkspaceField page={page} value={chosen_workspace} onChange={setWorkspace} />}
-          <button class="button button-act" type="submit" data-act="new-workshop" aria-busy={busy || undefined}>
-            {i18n.t(is_single ? 'start_present' : 'new_workshop_make')}
-          </button>
-          {is_single && (
-            <Button
-              act="prepare-workshop"
-              label={i18n.t('start_prepare')}
-              tone="quiet"
-              run={() => create(prepareWorkshop)}
-            />
-          )}
+      <form class="start-form start-new card" id="new-workshop" ref={form} noValidate onSubmit={submit}>
+        <div class="stack">
+          <h2>{nameOf(i18n, template)}</h2>
+          {template.fields.length > 0 && <TemplateFields template={template} draft={draft} onChange={change} />}
+          {!is_single && name_and_date}
+          {is_single && !list && <VoteRules vote={made.agenda.items[0]} />}
         </div>
-        <Disclosure
-          act="workshop-settings"
-          label={i18n.t(is_single ? 'start_details' : 'head_fields')}
-          open={has_groups || (is_first && !template.agenda.title)}
-        >
-          {is_single && name_and_date}
-          <WorkshopFields draft={draft} onChange={change} />
-        </Disclosure>
+        {list && (
+          <BallotPreview vote={made.agenda.items[0]} list={list} typed={draft} onChange={change}>
+            <VoteRules vote={made.agenda.items[0]} />
+          </BallotPreview>
+        )}
+        <div class="stack">
+          <ErrorText>{problem}</ErrorText>
+          <div class="start-create row">
+            {!place.workspace && <WorkspaceField page={page} value={chosen_workspace} onChange={setWorkspace} />}
+            <button class="button button-act" type="submit" data-act="new-workshop" aria-busy={busy || undefined}>
+              {i18n.t(is_single ? 'start_present' : 'new_workshop_make')}
+            </button>
+            {is_single && (
+              <Button
+                act="prepare-workshop"
+                label={i18n.t('start_prepare')}
+                tone="quiet"
+                run={() => create(prepareWorkshop)}
+              />
+            )}
+          </div>
+          <Disclosure
+            act="workshop-settings"
+            label={i18n.t(is_single ? 'start_details' : 'head_fields')}
+            value={draft.languages.map((lang) => languageName(lang)).join(' · ')}
+            open={has_groups || (is_first && !template.agenda.title)}
+          >
+            {is_single && name_and_date}
+            <WorkshopFields draft={draft} onChange={change} />
+          </Disclosure>
+        </div>
       </form>
       <div class="stack">
         {children}
@@ -214,41 +221,37 @@ export function NewWorkshop({ page, is_first, children }) {
   );
 }
 
-/** The rules that the vote will have, and the lines that were skipped. @param {{made: ReturnType<typeof agendaOf>}} props */
-function VoteSummary({ made: { agenda, skipped = [], mistake } }) {
+/** The rules that the vote will have, but for the number to adopt, which has a field. @param {{vote: import('./templates.js').TemplateItem}} props */
+function VoteRules({ vote }) {
   const i18n = useI18n(),
-    [vote] = agenda.items,
     { method = '', params } = vote;
-  if (mistake?.at === 'options') return null;
   const rules = joinFacts(
-    ...ruleParts(i18n, { method, form: kindOf(method), params }),
-    params?.seats === 1 && i18n.t('rule_seats', { n: 1 }),
+    ...ruleParts(i18n, { method, form: kindOf(method), params: { ...params, seats: undefined } }),
     i18n.t(displayOf(vote, null) === 'hidden' ? 'results_unseen' : 'start_live'),
   );
-  return (
-    <div class="small soft" data-part="vote-summary">
-      {skipped.map(({ text, left, sameAs }, at) => (
-        <p key={at}>
-          <bdi>{text}</bdi>: {i18n.t(`left_${left}`, { n: (sameAs ?? 0) + 1 })}
-        </p>
-      ))}
-      <p>{i18n.t('start_rules', { rules })}</p>
-    </div>
-  );
+  return <Note data-part="vote-summary" text={i18n.t('start_rules', { rules })} />;
 }
 
 /** @param {{template: Template, draft: Draft, onChange: (part: Partial<Draft>) => void}} props */
 function TemplateFields({ template: { agenda, fields }, draft, onChange }) {
   const i18n = useI18n(),
     [item] = agenda.items;
-  /** Enter goes on to the options, which would otherwise be the example's. @param {KeyboardEvent} event */
+  /** Enter goes on to the options. @param {KeyboardEvent} event */
   function onKeyDown(event) {
     if (event.key !== 'Enter' || event.isComposing || !fields.includes('options')) return;
     event.preventDefault();
     /** @type {HTMLInputElement} */ (event.currentTarget).form?.querySelector('textarea')?.focus();
   }
+  /** A list that is pasted as the question goes to the options, where its heading becomes the question. @param {ClipboardEvent} event */
+  function onPaste(event) {
+    const text = event.clipboardData?.getData('text') ?? '';
+    if (!fields.includes('options') || !isList(text)) return;
+    event.preventDefault();
+    const options = [text.trimEnd(), draft.options].filter((part) => part.trim() !== '').join('\n');
+    onChange({ options, ...(readList(text).question !== null && { question: '' }) });
+  }
   const attributes = {
-    question: { placeholder: i18n.pick(item.title).text, onKeyDown },
+    question: { placeholder: i18n.pick(item.title).text, onKeyDown, onPaste },
     options: { rows: 8, placeholder: (item.options ?? []).map(({ text }) => i18n.pick(text).text).join('\n') },
     eligible: { inputMode: 'numeric', dir: undefined },
   };

@@ -12,7 +12,7 @@ import { useRefresh } from '../components/hooks.js';
 import { Mark } from '../components/mark.jsx';
 import { Menu } from '../components/menu.jsx';
 import { Chip, ErrorText, LanguageSelect, Note } from '../components/text.jsx';
-import { SamplePanel } from '../sample/start_panel.jsx';
+import { SamplePanel, otherSamples } from '../sample/start_panel.jsx';
 import { ProjectsPage } from '../tracking/projects_page.jsx';
 import { AccessPage } from '../workspaces/access_page.jsx';
 import { nameOfWorkspace } from '../workspaces/names.js';
@@ -94,6 +94,7 @@ function Page({ page, theme }) {
                 label: t('access_links'),
                 run: () => page.go({ view: 'links' }),
               },
+            ...(workshops && role === 'admin' ? otherSamples(page) : []),
             { act: 'theme', label: t(is_dark ? 'theme_light' : 'theme_dark'), run: toggleTheme },
           ]}
         >

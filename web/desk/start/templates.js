@@ -8,7 +8,7 @@ import prioritise from '../../../server/agendas/prioritise.json';
 import quick_poll from '../../../server/agendas/quick-poll.json';
 import survey from '../../../server/agendas/survey.json';
 
-/** @typedef {{title: T, method?: string, options?: {id: string, text: T}[], params?: Record<string, unknown>}} TemplateItem */
+/** @typedef {{title: T, method?: string, options?: {id: string, text: T, detail?: T}[], params?: Record<string, unknown>}} TemplateItem */
 /** @typedef {{sawt: number, title?: T, settings?: object, meeting?: object, items: TemplateItem[]}} Agenda */
 /** @typedef {'question' | 'options' | 'eligible'} Field of the template's first item */
 /** @typedef {{id: string, description: string, icon: import('../../shared/icons.js').Icon, agenda: Agenda, fields: Field[]}} Template */

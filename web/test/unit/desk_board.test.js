@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { findTopics, similarTopic } from '../../desk/board/finding.js';
-import { readFlipChart } from '../../desk/board/flip_chart.js';
+import { equalTopics } from '../../desk/board/equal_topics.js';
 import { boardCommand } from '../../desk/board/keys.js';
 import { positionsOf } from '../../desk/board/model.js';
 import { REACTION_MS, createSession } from '../../desk/board/session.js';
@@ -118,8 +118,8 @@ test('a topic is found without its article, and highlighted only for similar wor
   assert.equal(similarTopic(topics, 'قروض ميسرة'), undefined);
 });
 
-test('a flip chart loses its bullets and numbering, and keeps its figures and repeats', () => {
-  assert.deepEqual(readFlipChart('\ufeff١. مختبر\r\n\r\n\u200f٢. تدريب\r---\n٣. تدريب'), ['مختبر', 'تدريب', 'تدريب']);
-  assert.deepEqual(readFlipChart('1. بنك\n٢- متحف\nمعرض\n2.5 ton'), ['بنك', 'متحف', 'معرض', '2.5 ton']);
-  assert.deepEqual(readFlipChart('•\tA lab\n24 hour power\n-10% duty\nــــ'), ['A lab', '24 hour power', '-10% duty']);
+test('two topics are equal if a reader would take their titles for the same', () => {
+  const topics = ['Training', 'Storage', 'training!'].map((text, at) => ({ id: `t${at}`, text }));
+  assert.deepEqual(equalTopics(topics), { first: topics[0], repeat: topics[2] });
+  assert.equal(equalTopics(topics.slice(1)), undefined);
 });

@@ -1,24 +1,20 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { readList } from '../../desk/paste/paste.js';
+import { readList } from '../../desk/paste/list/read_list.js';
 import { sameForm } from '../../shared/same_form.js';
 import { ALL, ARABIC, ENGLISH, FRENCH } from './pasted_lines.js';
 
-/** What would stand on the phones under a question that is written already. @param {string} text @param {import('../../desk/paste/paste.js').Reading} [reading] */
-const options = (text, reading = { titled: true }) =>
-  readList(text, reading)
-    .lines.filter((line) => line.left === '')
-    .map((line) => line.text);
+/** What would stand on the phones under a question that is written already. @param {string} text */
+const options = (text, reading = { titled: true }) => readList(text, reading).options.map((option) => option.text);
 
-/** All lines but those that are no options; "ISO 9001" may be marked as the twin of "ISO-9001". @param {string[]} list @param {string} [between] */
+/** @param {string} text @returns {string[][]} each skipped line with its reason */
+const skipped = (text, reading = { titled: true }) =>
+  readList(text, reading).skipped.map((line) => [line.text, line.reason]);
+
+/** Repeats are kept, because "ISO 9001" is the twin of "ISO-9001". @param {string[]} list @param {string} [between] */
 const untouched = (list, between = '\n') =>
-  assert.deepEqual(
-    readList(list.join(between), { titled: true })
-      .lines.filter(({ left }) => left === '' || left === 'twin')
-      .map(({ text }) => text),
-    list,
-  );
+  assert.deepEqual(options(list.join(between), { titled: true, repeats: true }), list);
 
 test('a list without numbering comes out as it went in, but for space at its ends', () => {
   for (const list of [ARABIC, ENGLISH, FRENCH, ALL]) untouched(list, ' \t\u200F\r\n\n \u200F');
@@ -67,7 +63,7 @@ const STAY = `
 9: opening|10: coffee|11: talk
 12, Main Street|14, Station Road
 1. Laboratory|Training|Fair
-- Laboratory|Training
+-Laboratory|Training
 a) one|Two
 A. Nasser|C. Khalil|B. Haddad
 أ. أحمد|د. سمير|م. ليلى
@@ -145,7 +141,8 @@ Premièrement : l’eau|Deuxièmement : la route => l’eau|la route
 • 1. one|• 2. two => one|two
 1. - one|2. - two => one|two
 1. one|2. two|• 3) three => one|two|three
-1. one|- inner|2. two => one|inner|two
+1. one|- inner|2. two => one|two
+- Laboratory|Training => Laboratory|Training
 - one;|- two;|- three. => one|two|three
 - one،|- two، => one|two`;
 
@@ -169,7 +166,7 @@ test('cells of a spreadsheet come as cells', () => {
   ]);
   assert.deepEqual(options('1\tLab\tYata\n2\tFair\tDura'), ['Lab Yata', 'Fair Dura'], 'a column that counts the rows');
   assert.deepEqual(options('No.\tProject\n1\tLab\n2\tFair'), ['Lab', 'Fair'], 'with its head');
-  assert.deepEqual(options('•\tLab\no\tinner\n•\tFair'), ['Lab', 'inner', 'Fair'], 'a word processor’s bullets');
+  assert.deepEqual(options('•\tLab\no\tinner\n•\tFair'), ['Lab', 'Fair'], 'a word processor’s bullets');
   assert.deepEqual(options('Lab\tFair\tRoad'), ['Lab', 'Fair', 'Road'], 'a row that lies down');
   assert.deepEqual(options('"1. Lab\n2. Fair"'), ['Lab', 'Fair'], 'one cell that holds the list');
   assert.deepEqual(options('"Green city\nClean water\nSafe "streets"'), [
@@ -182,17 +179,12 @@ test('cells of a spreadsheet come as cells', () => {
 });
 
 test('lines that a reader takes for the same are marked, not dropped', () => {
-  const { lines } = readList('1. إدارة الجودة\n2. تسويق\n3. ادارهُ الجوده\n4. Marketing\n5. marketing!');
-  assert.deepEqual(
-    lines.map(({ sameAs, left }) => [sameAs, left]),
-    [
-      [null, ''],
-      [null, ''],
-      [0, 'twin'],
-      [null, ''],
-      [3, 'twin'],
-    ],
-  );
+  const text = '1. إدارة الجودة\n2. تسويق\n3. ادارهُ الجوده\n4. Marketing\n5. marketing!';
+  assert.deepEqual(options(text), ['إدارة الجودة', 'تسويق', 'Marketing']);
+  assert.deepEqual(skipped(text), [
+    ['ادارهُ الجوده', 'twin'],
+    ['marketing!', 'twin'],
+  ]);
   assert.equal(sameForm('مُخْتَبَر  فَحْص'), sameForm('مختبر فحص'));
   for (const [one, other] of [
     ['مركز تصميم', 'مركز تدريب'],
@@ -208,17 +200,11 @@ test('lines that a reader takes for the same are marked, not dropped', () => {
 });
 
 test('lines of signs part a list, and stay in sight', () => {
-  const { lines } = readList('one\n---\ntwo\n•\n3.');
-  assert.deepEqual(
-    lines.map(({ text, left }) => [text, left]),
-    [
-      ['one', ''],
-      ['---', 'signs'],
-      ['two', ''],
-      ['•', 'signs'],
-      ['3.', ''],
-    ],
-  );
+  assert.deepEqual(options('one\n---\ntwo\n•\n3.'), ['one', 'two', '3.']);
+  assert.deepEqual(skipped('one\n---\ntwo\n•\n3.'), [
+    ['---', 'signs'],
+    ['•', 'signs'],
+  ]);
   assert.deepEqual(options('1. one;\n---\n2. two;\n3.\n***\n4. three'), ['one', 'two', 'three']);
 });
 
@@ -236,23 +222,21 @@ test('a heading moves up to the question only where none is written', () => {
   for (const [text, question] of lists) {
     assert.equal(readList(text).question, question, text);
     assert.equal(readList(text, { titled: true }).question, null);
-    assert.equal(options(text, { titled: true }).length, text.split('\n').length);
     assert.equal(options(text, {}).length, text.split('\n').length - (question === null ? 0 : 1));
   }
-  assert.deepEqual(options('Priorities:\n- a\n- b', { titled: true }), ['Priorities:', 'a', 'b']);
+  assert.deepEqual(options('Priorities:\n- a\n- b', { titled: true }), ['a', 'b']);
+  assert.deepEqual(options('Which first?\nLab\nFair', { titled: true }), ['Which first?', 'Lab', 'Fair']);
 });
 
 test('words that differ in their vowel marks are different options', () => {
-  assert.deepEqual(
-    readList('جِلْد\nجَلَد\nجَلَد\nجلد').lines.map(({ sameAs }) => sameAs),
-    [null, null, 1, 0],
-  );
+  assert.deepEqual(options('جِلْد\nجَلَد\nجَلَد\nجلد'), ['جِلْد', 'جَلَد']);
 });
 
 test('projects of one name are twins only where they cost the same', () => {
-  const { lines } = readList('Playground; 4000\nPlayground; 9000\nPlayground; 4000', { costs: true, titled: true });
+  const list = readList('Playground; 4000\nPlayground; 9000\nPlayground; 4000', { costs: true, titled: true });
   assert.deepEqual(
-    lines.map(({ left }) => left),
-    ['', '', 'twin'],
+    list.options.map(({ cost }) => cost),
+    ['4000', '9000'],
   );
+  assert.deepEqual(list.skipped, [{ text: 'Playground', reason: 'twin', is_included: false }]);
 });

@@ -101,8 +101,8 @@ test('a pasted list loses its numbering, heading and duplicates, unless it is ta
   const texts = (of) => [build(of).what.title, ...build(of).what.options.map(({ text }) => text)];
   assert.deepEqual(texts(pasted), ['Which?', 'Lab', 'Fair']);
   assert.deepEqual(
-    pasted.paste.skipped.map(({ left }) => left),
-    ['twin'],
+    pasted.paste.read.skipped.map(({ reason }) => reason),
+    ['question', 'twin'],
   );
   assert.deepEqual(texts(pasteOptions(pasted, { ...pasted.paste, plain: true })), [
     undefined,
@@ -110,6 +110,18 @@ test('a pasted list loses its numbering, heading and duplicates, unless it is ta
     '1. Lab',
     '2. Fair',
     '3. Lab',
+  ]);
+});
+
+test('pasted sub-points become an option’s details, or the options if the user chooses so', () => {
+  const draft = draftOf(vote({ options: [] })),
+    pasted = pasteOptions(draft, { text: '1. Skills\n- Courses\n- Visits\n2. Fair', at: 0, before: draft.value });
+  const rows = (of) => build(of).what.options.map(({ text, detail }) => [text, detail].flatMap((one) => one?.ar ?? []));
+  assert.deepEqual(rows(pasted), [['Skills', 'Courses; Visits'], ['Fair']]);
+  assert.deepEqual(rows(pasteOptions(pasted, { ...pasted.paste, sub_points: true })), [
+    ['Courses'],
+    ['Visits'],
+    ['Fair'],
   ]);
 });
 

@@ -151,8 +151,8 @@ Neither
 "Fast and fair"
 'Green city'
 “Made in Hebron”
-*Laboratory*
-_Training_
+2*3*4 blocks
+file_name_rules
 ~old plan~
 #MadeInHebron
 @town_hall

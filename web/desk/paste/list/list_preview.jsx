@@ -1,0 +1,70 @@
+// Shows a pasted list as it was read, with the lines that were left out and the other ways to read it.
+
+import { Button } from '../../components/button.jsx';
+import { useI18n } from '../../components/context.js';
+import { Checkbox } from '../../components/fields.jsx';
+import { Chip } from '../../components/text.jsx';
+
+/** @typedef {import('./read_list.js').Choices} Choices */
+/** @typedef {import('./read_list.js').List} List */
+
+/** @param {{options: import('./read_list.js').ListOption[]}} props */
+export function ListOptions({ options }) {
+  const { t } = useI18n();
+  return (
+    <ol class="list-options" data-part="list-options">
+      {options.map(({ text, detail, is_repeat }, at) => (
+        <li key={at} dir="auto">
+          <span data-part="option-text">{text}</span> <Chip class="chip-kept" text={is_repeat && t('list_repeat')} />
+          {detail && <p class="small soft">{detail}</p>}
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+/** @param {{list: Pick<List, 'skipped' | 'has_sub_points' | 'is_changed'>, choices: Choices, onChange: (choices: Choices) => unknown}} props */
+export function ListChoices({ list, choices, onChange }) {
+  const { t } = useI18n(),
+    { included = [], plain = false, sub_points = false } = choices;
+  /** @param {string} text */
+  const toggle = (text) =>
+    onChange({ included: included.includes(text) ? included.filter((other) => other !== text) : [...included, text] });
+  return (
+    <>
+      {list.skipped.length > 0 && (
+        <ul class="list-skipped small" data-part="list-skipped" aria-label={t('list_skipped')}>
+          {list.skipped.map(({ text, reason, is_included }, at) => (
+            <li key={at}>
+              <p>
+                <span class="soft">{t(is_included ? 'list_included' : `left_${reason}`)}</span> <bdi>{text}</bdi>
+              </p>
+              <Button
+                act="include-line"
+                label={t(is_included ? 'paste_as_skip' : 'list_include')}
+                tone="quiet"
+                run={() => toggle(text)}
+              />
+            </li>
+          ))}
+        </ul>
+      )}
+      {list.has_sub_points && (
+        <Checkbox
+          label={t('list_sub_points')}
+          act="toggle-sub-points"
+          checked={sub_points}
+          onChange={(on) => onChange({ sub_points: on })}
+        />
+      )}
+      {(plain || list.is_changed) && (
+        <Checkbox
+          label={t('list_plain')}
+          act="toggle-plain"
+          checked={plain}
+          onChange={(on) => onChange({ plain: on })}
+        />
+      )}
+    </>
+  );
+}

@@ -1,0 +1,225 @@
+// The one reader of pasted lists, for the start page, the editor's options and flip charts. It reads all lines together, and it
+// returns every line that is no option with the reason, so that the page can show it. Pure.
+
+import { linesIn, rowsIn } from '../cells.js';
+import { splitCosts } from '../costs.js';
+import { firstEquals } from '../spelling.js';
+import { withoutSenders } from './chat.js';
+import { withoutFormatting } from './formatting.js';
+import { endsSentence, introduces, isQuestion, most, withoutColon } from './line.js';
+import { withMarks } from './marks.js';
+import { linesBelow, outlineOf, subPointsOf, withSubPointsRaised } from './outline.js';
+import { withImpliedMarks } from './plain_list.js';
+import { linesOf } from './table.js';
+import { withEmphasisedTitles, withMissedFirstNumber, withTitlesAboveMarks } from './titles.js';
+import { isTotal } from './vocabulary.js';
+import { withWrappedLinesJoined } from './wrapping.js';
+
+/** @typedef {import('./line.js').Line} Line */
+/**
+ * @typedef {object} Choices how the user wants a list to be read
+ * @property {boolean} [plain] each line is an option as it was typed
+ * @property {boolean} [sub_points] the sub-points are the options
+ * @property {string[]} [included] the texts of skipped lines that are wanted after all
+ */
+/**
+ * @typedef {object} Context what the list is for
+ * @property {boolean} [titled] the vote has a question already, so no line becomes it
+ * @property {boolean} [by_line] the caller has found the options already, so each line is one
+ * @property {boolean} [repeats] a repeated line counts again
+ * @property {boolean} [costs] each option has a cost
+ * @property {import('../costs.js').Point} [point] the decimal separator, if the user was asked
+ * @property {import('../costs.js').FigureField} [figures] how costs are read
+ */
+/**
+ * @typedef {object} ListOption
+ * @property {string} text
+ * @property {string} detail its description and sub-points, or ''
+ * @property {boolean} [is_repeat] an earlier option says the same
+ * @property {string | null} [cost] as the server takes it; null if there is none, or none that is clear
+ * @property {string} [amount] what was written as its cost
+ * @property {boolean} [open] the amount can be read in two ways
+ */
+/** @typedef {{text: string, reason: import('./line.js').Reason, is_included: boolean}} Skipped */
+/**
+ * @typedef {object} List
+ * @property {string | null} question the heading that becomes the vote's question
+ * @property {ListOption[]} options
+ * @property {Skipped[]} skipped in the order of the text
+ * @property {boolean} has_sub_points
+ * @property {boolean} is_changed the options differ from the lines as they were typed
+ * @property {string} [money] the currency of the costs
+ */
+/** @typedef {Line & Omit<ListOption, 'text'>} Entry */
+
+/** A longer heading is an introduction, and no question for the projector. */
+const QUESTION_LENGTH_MAX = 120;
+/** The reader compares lines with each other, so a text far beyond any ballot is taken as typed. */
+const LINES_MAX = 2000;
+
+/** Rules between lines, and bullets with nothing after them. @param {string} text */
+const isSigns = (text) => /^(?:([-–—_=*~•·─━═ـ])(?: ?\1){2,}|[•‣▪●◦·]|```\w*)?$/u.test(text);
+
+/** @param {string} text */
+const spaced = (text) => text.replace(/\s*\t\s*| {2,}/gu, ' ').trim();
+
+/** @param {Line} line @returns {Line} */
+function withTotalOrSigns(line) {
+  if (line.left) return line;
+  if (/\p{Nd}/u.test(line.text) && isTotal(line.text)) return { ...line, left: 'total' };
+  return isSigns(line.text) && line.text.length > 1 ? { ...line, left: 'signs' } : line;
+}
+
+/** @param {string} text @param {Choices & Context} reading @returns {import('./outline.js').Outline} */
+function outlineIn(text, { costs, by_line, titled = false, included = [] }) {
+  const all = withoutFormatting(withoutSenders(linesOf(rowsIn(text), { costs, included }))).map(withTotalOrSigns),
+    typed = new Map(all.map((line) => [line.at, line]));
+  const marked = withMarks(all.filter(({ left }) => !left)),
+    empty = marked.filter((line) => isSigns(line.text)),
+    lines = withEmphasisedTitles(marked.filter((line) => !empty.includes(line)));
+  const signs = empty.map((line) => /** @type {Line} */ ({ ...typed.get(line.at), left: 'signs' })),
+    dropped = [...all.filter(({ left }) => left), ...signs];
+  if (by_line) return { points: lines.map((line) => ({ line, children: [] })), skipped: dropped };
+  // One bullet is removed, but it does not make the other lines headings.
+  const has_marks = lines.filter(({ mark }) => mark).length > 1;
+  const structured = has_marks
+    ? withTitlesAboveMarks(withMissedFirstNumber(withWrappedLinesJoined(lines, true)))
+    : withImpliedMarks(withWrappedLinesJoined(lines, false), titled);
+  const { points, skipped } = outlineOf(structured.filter(({ left }) => !left));
+  return { points, skipped: [...dropped, ...structured.filter(({ left }) => left), ...skipped] };
+}
+
+/** @param {string[]} parts @returns {string} one text, with a semicolon between parts that have no punctuation of their own */
+function listed(parts) {
+  const semicolon = /\p{Script=Arabic}/u.test(parts.join('')) ? '؛' : ';';
+  return parts
+    .map((part, at) => (at === parts.length - 1 || /[.:;؛,،!?؟]$/u.test(part) ? part : part + semicolon))
+    .join(' ');
+}
+
+/** A list in a letter ends its lines as in "one; two; and three.". */
+const LIST_ENDING = /\s*(?:[;؛,،](?: (?:and|or|et|ou|y|o|و|أو))?|\.)$/u;
+
+/** @param {import('./outline.js').Point[]} points @returns {Entry[]} */
+function entriesOf(points) {
+  const before_last = points.slice(0, -1).map(({ line }) => line),
+    has_endings = most(
+      before_last,
+      ({ text, mark }) => LIST_ENDING.test(text) && !endsSentence(text) && (mark?.length || /[;؛]/u.test(text)),
+    );
+  return points.map((point) => {
+    const { line } = point,
+      detail = listed([...(line.details ?? []), ...linesBelow(point).map(({ text }) => spaced(text))]),
+      text = has_endings ? line.text.replace(LIST_ENDING, '') : line.text;
+    return { ...line, text: (detail ? withoutColon(text) : text) || line.text, detail };
+  });
+}
+
+/** @param {Entry[]} entries @param {Context & Choices} reading @returns {{entries: Entry[], money: string}} */
+function withCosts(entries, { point, figures, plain }) {
+  const wanted = entries.filter(({ left }) => !left),
+    { priced, money } = splitCosts(
+      wanted.map((entry) => [entry.text, ...(entry.figures ?? [])].join('\t')),
+      point,
+      figures,
+    );
+  const has_cost = priced.map(({ cost, open, is_other_unit }) => !!(cost || open || is_other_unit)),
+    has_heading =
+      !plain &&
+      priced.length > 2 &&
+      has_cost.lastIndexOf(false) === 0 &&
+      !wanted[0].mark?.length &&
+      priced[0].amount === '';
+  return {
+    money,
+    // The column of costs is in use.
+    entries: entries
+      .filter((entry) => !(entry.left === 'column' && entry.figures))
+      .map((entry) => {
+        const at = wanted.indexOf(entry);
+        if (at < 0) return entry;
+        const { name, cost, amount, open } = priced[at];
+        return { ...entry, text: name, cost, amount, open, ...(has_heading && at === 0 && { left: 'heading' }) };
+      }),
+  };
+}
+
+/** The question is among the headings above the first option. @param {Entry[]} entries */
+function questionAmong(entries) {
+  const above = entries.slice(
+      0,
+      Math.max(
+        0,
+        entries.findIndex(({ left }) => !left),
+      ),
+    ),
+    headings = above.filter(({ left, text }) => left === 'heading' && !text.includes('\t')).reverse();
+  const titles = headings.filter(({ text }) => text.length <= QUESTION_LENGTH_MAX && !endsSentence(text));
+  return headings.find(({ text }) => isQuestion(text)) ?? titles.find(({ text }) => !introduces(text)) ?? titles[0];
+}
+
+/** @param {Entry[]} entries @param {boolean} keeps_repeats @returns {Entry[]} */
+function withRepeats(entries, keeps_repeats) {
+  // Real budgets have projects of one name with different costs.
+  const wanted = entries.filter(({ left }) => !left),
+    firsts = firstEquals(wanted.map(({ text, cost, amount }) => `${text} ${cost ?? amount ?? ''}`)),
+    repeats = new Set(wanted.filter((_, at) => firsts[at] !== at));
+  return entries.map((entry) =>
+    repeats.has(entry) ? { ...entry, is_repeat: true, ...(!keeps_repeats && { left: 'twin' }) } : entry,
+  );
+}
+
+/** @param {string} text what was pasted @param {Choices & Context} [reading] @returns {List} */
+export function readList(text, reading = {}) {
+  const typed = linesIn(text),
+    { titled, included = [], sub_points, costs, repeats = false } = reading,
+    plain = reading.plain || typed.length > LINES_MAX;
+  const outline = plain
+    ? {
+        points: typed.map((line, at) => ({ line: { text: line, at, indent: 0, follows_blank: false }, children: [] })),
+        skipped: [],
+      }
+    : outlineIn(text, reading);
+  const { points, skipped } = sub_points ? withSubPointsRaised(outline) : outline,
+    all = [...entriesOf(points), ...skipped.map((line) => ({ ...line, detail: '' }))].sort((a, b) => a.at - b.at);
+  const priced = costs ? withCosts(all, reading) : { entries: all, money: '' },
+    entries = withRepeats(priced.entries, plain || repeats);
+
+  /** @param {Entry} entry */
+  const isIncluded = (entry) => included.includes(spaced(entry.text));
+  const heading = titled ? undefined : questionAmong(entries);
+  const options = entries
+    .filter((entry) => !entry.left || (entry.left !== 'column' && isIncluded(entry)))
+    .map(({ text: name, detail, is_repeat, cost, amount, open }) => ({
+      text: spaced(name),
+      detail,
+      ...(is_repeat && { is_repeat }),
+      ...(costs && { cost, amount, open }),
+    }));
+  return {
+    question: heading && !isIncluded(heading) ? withoutColon(spaced(heading.text)) : null,
+    options,
+    skipped: entries.flatMap((entry) =>
+      entry.left
+        ? {
+            text: spaced(entry.text),
+            reason: entry === heading ? 'question' : entry.left,
+            is_included: isIncluded(entry),
+          }
+        : [],
+    ),
+    has_sub_points: outline.points.some((point) => subPointsOf(point).length > 0),
+    is_changed: String(all.map((entry) => !entry.left && spaced(entry.text))) !== String(typed.map(spaced)),
+    ...(priced.money && { money: priced.money }),
+  };
+}
+
+/** Whether lines that were pasted as a question are a list, and not one wrapped sentence. @param {string} text */
+export function isList(text) {
+  const lines = linesIn(text);
+  return (
+    lines.length > 2 &&
+    (introduces(lines[0]) || !introduces(lines[lines.length - 1])) &&
+    readList(text).options.length > 1
+  );
+}

@@ -1,0 +1,109 @@
+// Joins the lines that a PDF file or an email wrapped. A list without marks needs strong evidence, because each of its lines is
+// more likely an option. Pure.
+
+import { endsSentence, endsWithColon, introduces, startsLowercase } from './line.js';
+import { mentionsOther } from '../agenda_marks.js';
+import { endsWithConnector, isCourtesy, isNote, isTotal, wordCount } from './vocabulary.js';
+
+/** @typedef {import('./line.js').Line} Line */
+
+/** A longer line is a paragraph that nothing wrapped. */
+const WIDTH_MAX = 160;
+/** The narrowest columns in which a wrapped line is recognised, with and without marks. */
+const MARKED_WIDTH_MIN = 28,
+  PLAIN_WIDTH_MIN = 40;
+
+/** @param {string} text */
+const isFinished = (text) => endsSentence(text) || introduces(text) || /[;؛]$/u.test(text);
+
+/** @param {string} text */
+const breaksOff = (text) => endsWithConnector(text) || /(?:[,،&]|\p{L}-)$|\([^)]*$/u.test(text);
+
+/** @param {Line} line @param {Line | undefined} before */
+const mayContinue = (line, before) =>
+  !!before &&
+  !line.mark &&
+  !line.is_apart &&
+  !line.emphasis &&
+  !before.emphasis &&
+  !isTotal(line.text) &&
+  !isNote(line.text) &&
+  !isCourtesy(line.text);
+
+/** @param {Line[]} lines @param {number} least @returns {(at: number) => boolean} whether the line before left no room for this one's first word */
+function fullness(lines, least) {
+  const lengths = lines.map(({ text }) => text.length),
+    width = Math.max(0, ...lengths.filter((length) => length <= WIDTH_MAX));
+  return (at) => {
+    const needed = lengths[at - 1] + 1 + lines[at].text.split(' ')[0].length;
+    return lengths[at - 1] >= least && needed >= width * 0.75 && Math.max(lengths[at - 1], lengths[at]) <= width;
+  };
+}
+
+/** @param {Line[]} lines @returns {boolean[]} for each line, whether it continues the one before */
+function continuationsAmongMarks(lines) {
+  const followsFull = fullness(lines, MARKED_WIDTH_MIN),
+    first = lines.findIndex(({ mark }) => mark),
+    last = lines.map(({ mark }) => !!mark).lastIndexOf(true);
+  const joins = lines.map((line, at) => {
+    const before = lines[at - 1];
+    if (!mayContinue(line, before)) return false;
+    if (startsLowercase(line.text) && followsFull(at)) return !line.follows_blank || !isFinished(before.text);
+    if (isFinished(before.text)) return false;
+    if (breaksOff(before.text) && wordCount(before.text) > 2) return true;
+    if (startsLowercase(line.text) && wordCount(before.text) > 2 && at < last) return true;
+    const is_heading = endsWithColon(line.text) && wordCount(line.text) <= 4 && at > first;
+    return followsFull(at) && !line.follows_blank && !is_heading;
+  });
+  // After the last mark, a line may also be an option that lacks its number.
+  const next = lines[last + 1],
+    wraps_elsewhere = joins.slice(0, last).includes(true);
+  if (joins[last + 1] && !startsLowercase(next.text) && !breaksOff(lines[last].text)) {
+    const is_other = mentionsOther(next.text) && wordCount(next.text) <= 2 && !endsSentence(next.text);
+    joins[last + 1] = !is_other && (wraps_elsewhere || endsSentence(next.text) || lines[last].text.length >= 70);
+  }
+  return joins;
+}
+
+/** @param {Line[]} lines @returns {boolean[]} for each line, whether it continues the one before */
+function continuationsWithoutMarks(lines) {
+  const followsFull = fullness(lines, PLAIN_WIDTH_MIN);
+  const possible = lines.map(
+    (line, at) =>
+      mayContinue(line, lines[at - 1]) && !line.follows_blank && !isFinished(lines[at - 1].text) && followsFull(at),
+  );
+  const lowercase = lines.flatMap(({ text }, at) => (startsLowercase(text) ? at : []));
+  // Capitals begin the options, and every other line follows a full one.
+  const has_capitals = lowercase.length > 1 && lowercase.every((at) => possible[at]);
+  // Each option is a sentence, and every line that does not end one is full. The first line may be a heading.
+  const are_sentences =
+    possible.filter(Boolean).length > 1 &&
+    lines.filter(({ text }) => isFinished(text)).length > 2 &&
+    lines.every(({ text }, at) => isFinished(text) || possible[at + 1] || at === 0);
+  // Empty lines separate the options, and every other line follows a full one.
+  const are_paragraphs =
+    lines.filter((line, at) => at > 0 && line.follows_blank).length > 1 &&
+    possible.filter(Boolean).length > 1 &&
+    lines.every((line, at) => at === 0 || line.follows_blank || possible[at]);
+  return lines.map(({ text }, at) => {
+    if (!possible[at]) return false;
+    const is_capital = /^\p{Lu}/u.test(text),
+      breaks_off = breaksOff(lines[at - 1].text) && !/[,،]$/u.test(lines[at - 1].text);
+    if (are_sentences && (lowercase.length > 0 || !is_capital)) return true;
+    if (has_capitals) return startsLowercase(text) || breaks_off;
+    return !is_capital && (are_paragraphs || breaks_off);
+  });
+}
+
+/** @param {Line[]} lines @param {boolean} has_marks @returns {Line[]} */
+export function withWrappedLinesJoined(lines, has_marks) {
+  const joins = has_marks ? continuationsAmongMarks(lines) : continuationsWithoutMarks(lines);
+  /** @type {Line[]} */
+  const joined = [];
+  for (const [at, line] of lines.entries()) {
+    const before = joins[at] && joined.pop();
+    if (before) joined.push({ ...before, text: before.text + (/\p{L}-$/u.test(before.text) ? '' : ' ') + line.text });
+    else joined.push(line);
+  }
+  return joined;
+}

@@ -1,0 +1,78 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { isList, readList } from '../../desk/paste/list/read_list.js';
+import { SAMPLES } from './list_samples.js';
+
+/** @param {string} text */
+const optionsOf = (text, reading = {}) =>
+  readList(text, { titled: true, ...reading }).options.map((one) =>
+    [one.text, one.detail].filter(Boolean).join(' :: '),
+  );
+
+for (const { name, text, options, skipped } of SAMPLES)
+  test(`the reader understands ${name}`, () => {
+    for (const pasted of [text, `\uFEFF${text.replaceAll('\n', '\r\n')}\r\n\r\n`]) {
+      assert.deepEqual(optionsOf(pasted), options);
+      assert.deepEqual(
+        readList(pasted, { titled: true }).skipped.map((line) => `!${line.reason} ${line.text}`),
+        skipped,
+      );
+    }
+  });
+
+test('the sub-points can be the options, and a point without any stays one', () => {
+  const text = '1. Quality\n- Laboratory\n- Standards\n2. Exports';
+  assert.deepEqual(optionsOf(text, { sub_points: true }), ['Laboratory', 'Standards', 'Exports']);
+  assert.deepEqual(optionsOf(text, { sub_points: true, included: ['Quality'] }), [
+    'Quality',
+    'Laboratory',
+    'Standards',
+    'Exports',
+  ]);
+  assert.deepEqual([readList(text).has_sub_points, readList('1. Quality\n2. Exports').has_sub_points], [true, false]);
+});
+
+test('a line that was taken as the question can be an option instead', () => {
+  const text = 'Road repair\n• School roof\n• Night clinic';
+  assert.deepEqual(readList(text).skipped, [{ text: 'Road repair', reason: 'question', is_included: false }]);
+  const { question, options } = readList(text, { included: ['Road repair'] });
+  assert.deepEqual([question, options.map((one) => one.text)], [null, ['Road repair', 'School roof', 'Night clinic']]);
+});
+
+test('an included duplicate is still pointed out', () => {
+  const { options } = readList('Lab\nFair\nlab', { included: ['lab'] });
+  assert.deepEqual(
+    options.map(({ is_repeat }) => !!is_repeat),
+    [false, false, true],
+  );
+});
+
+test('an included column becomes the details, and a column of costs is not left out of a budget', () => {
+  const text = 'No\tProject\tLead\tCost\n1\tLab\tCouncil\t5,000\n2\tFair\tChamber\t700\n\tTotal\t\t5,700';
+  assert.deepEqual(optionsOf(text, { included: ['Lead'] }), ['Lab :: Council', 'Fair :: Chamber']);
+  const { options, skipped } = readList(text, { costs: true });
+  assert.deepEqual(
+    options.map((one) => [one.text, one.cost]),
+    [
+      ['Lab', '5000'],
+      ['Fair', '700'],
+    ],
+  );
+  assert.deepEqual(
+    skipped.map(({ reason }) => reason),
+    ['heading', 'total', 'column'],
+  );
+});
+
+test('a flip chart loses its bullets and numbering, and keeps its figures and repeats', () => {
+  const ideas = (text) => optionsOf(text, { repeats: true, sub_points: true });
+  assert.deepEqual(ideas('\ufeff١. مختبر\r\n\r\n\u200f٢. تدريب\r---\n٣. تدريب'), ['مختبر', 'تدريب', 'تدريب']);
+  assert.deepEqual(ideas('1. بنك\n٢- متحف\nمعرض\n2.5 ton'), ['بنك', 'متحف', 'معرض', '2.5 ton']);
+  assert.deepEqual(ideas('•\tA lab\n24 hour power\n-10% duty\nــــ'), ['A lab', '24 hour power', '-10% duty']);
+});
+
+test('a question that runs over several lines is no list', () => {
+  assert.equal(isList('Which of these\nshould the council\ndo first?'), false);
+  assert.equal(isList('Which first?\n1. Road\n2. School'), true);
+});

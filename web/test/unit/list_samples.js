@@ -1,0 +1,544 @@
+// Invented lists in the shapes that plans, sheets and chats have. Below "=>", each line is an option, with its detail after " :: ",
+// or a skipped line after "!" and its reason. "→" is a tab.
+
+const TEXT = String.raw`
+== wrapped lines of a PDF file
+1. Set up a shared laboratory in which small workshops can test
+their leather before they export it
+2. Open a design centre
+3. Train young people together with the polytechnic and the
+Ministry of Labour
+=>
+Set up a shared laboratory in which small workshops can test their leather before they export it
+Open a design centre
+Train young people together with the polytechnic and the Ministry of Labour
+
+== wrapped Arabic lines between an introduction and a closing sentence
+الأهداف الاستراتيجية
+تسعى الجمعية خلال السنوات الثلاث القادمة إلى تحقيق مجموعة من الأهداف التي
+اتفق عليها الأعضاء وهي:
+1- إنشاء مختبر مشترك تفحص فيه الورش الصغيرة منتجاتها الجلدية قبل تصديرها
+إلى الأسواق الخارجية.
+2- فتح مركز للتصميم.
+3- تدريب الشباب على مهن الدباغة والخياطة بالتعاون مع الكلية التقنية والمصانع
+الكبيرة في المحافظة.
+وسوف تراجع الهيئة الإدارية هذه الأهداف كل عام.
+=>
+!heading الأهداف الاستراتيجية
+!heading تسعى الجمعية خلال السنوات الثلاث القادمة إلى تحقيق مجموعة من الأهداف التي اتفق عليها الأعضاء وهي:
+إنشاء مختبر مشترك تفحص فيه الورش الصغيرة منتجاتها الجلدية قبل تصديرها إلى الأسواق الخارجية.
+فتح مركز للتصميم.
+تدريب الشباب على مهن الدباغة والخياطة بالتعاون مع الكلية التقنية والمصانع الكبيرة في المحافظة.
+!remark وسوف تراجع الهيئة الإدارية هذه الأهداف كل عام.
+
+== a page break inside a list
+• Repair the road between the market and the northern villages
+before the winter
+12
+Page 3 of 9
+• Replace the school roof
+• Open the clinic at night
+=>
+Repair the road between the market and the northern villages before the winter
+!remark 12
+!remark Page 3 of 9
+Replace the school roof
+Open the clinic at night
+
+== wrapped sentences whose bullets were lost
+Repair the road between the market and the northern villages
+before the winter.
+Replace the school roof.
+Open the clinic at night and on holidays, with one nurse and
+one doctor on call.
+=>
+Repair the road between the market and the northern villages before the winter.
+Replace the school roof.
+Open the clinic at night and on holidays, with one nurse and one doctor on call.
+
+== wrapped Arabic sentences whose bullets were lost
+إصلاح الطريق الذي يصل السوق المركزي بالقرى الشمالية قبل حلول
+فصل الشتاء.
+تبديل سقف المدرسة.
+فتح العيادة ليلًا وفي أيام العطل الرسمية مع ممرض مقيم وطبيب
+مناوب.
+=>
+إصلاح الطريق الذي يصل السوق المركزي بالقرى الشمالية قبل حلول فصل الشتاء.
+تبديل سقف المدرسة.
+فتح العيادة ليلًا وفي أيام العطل الرسمية مع ممرض مقيم وطبيب مناوب.
+
+== numbers that a right-to-left PDF file put last
+إصلاح الطريق .1
+تبديل سقف المدرسة .2
+ﻋﻴﺎﺩﺓ ليلية .3
+=>
+إصلاح الطريق
+تبديل سقف المدرسة
+عيادة ليلية
+
+== sub-points from Word
+1.→Quality
+o→Testing laboratory
+o→Common standards
+2.→Skills:
+a.→Evening courses
+i.→Cutting
+ii.→Stitching
+b.→Apprenticeships
+3.→Exports
+=>
+Quality :: Testing laboratory; Common standards
+Skills :: Evening courses; Cutting; Stitching; Apprenticeships
+Exports
+
+== sub-points with outline numbers
+7. Water
+7.1. New wells
+7.2. Fewer leaks
+8. Roads
+8.1. A bypass
+=>
+Water :: New wells; Fewer leaks
+Roads :: A bypass
+
+== inner numbers that begin again
+1. Water
+   1. New wells
+   2. Fewer leaks
+2. Roads
+(1) A bypass
+(2) Lights
+3. Schools
+=>
+Water :: New wells; Fewer leaks
+Roads :: A bypass; Lights
+Schools
+
+== one objective above its measures
+Objective 3: Clean water
+3.1 New wells
+3.2 Fewer leaks
+=>
+!heading Objective 3: Clean water
+New wells
+Fewer leaks
+
+== indented lines without marks
+Quality
+→Testing laboratory
+→Common standards
+Skills
+Exports
+=>
+Quality :: Testing laboratory; Common standards
+Skills
+Exports
+
+== a selection that missed the first indentation
+Road repair
+    School roof
+    Night clinic
+=>
+Road repair
+School roof
+Night clinic
+
+== titles above bullets
+Our plan for the valley
+Quality
+- Testing laboratory
+- Common standards
+Skills
+- Evening courses
+Exports
+- A stand at the fair
+=>
+!heading Our plan for the valley
+Quality :: Testing laboratory; Common standards
+Skills :: Evening courses
+Exports :: A stand at the fair
+
+== a plain list in which one option has bullets
+Road repair
+School
+- Roof
+- Toilets
+Night clinic
+=>
+Road repair
+School :: Roof; Toilets
+Night clinic
+
+== headings inside one numbering
+Economy
+1. Cold store
+2. Packing line
+Society
+3. Night clinic
+4. Youth club
+=>
+!heading Economy
+Cold store
+Packing line
+!heading Society
+Night clinic
+Youth club
+
+== the tables of a flip chart
+الطاولة 1:
+١-مختبر
+٢-معرض
+الطاولة 2:
+١-تدريب
+٢-حافلة ليلية
+=>
+!heading الطاولة 1:
+مختبر
+معرض
+!heading الطاولة 2:
+تدريب
+حافلة ليلية
+
+== English labels with descriptions
+Strategic Objective 1: Clean water
+Every house is connected to the network by the end of the plan.
+Strategic Objective 2 – Safe roads
+No child walks to school on a road without a pavement.
+Objective 3. Local jobs
+Young people find work without leaving the valley.
+The council reviews these objectives every year.
+=>
+Clean water :: Every house is connected to the network by the end of the plan.
+Safe roads :: No child walks to school on a road without a pavement.
+Local jobs :: Young people find work without leaving the valley.
+!remark The council reviews these objectives every year.
+
+== Arabic labels
+الهدف الأول: تحسين جودة المنتج
+الهدف الثاني : فتح أسواق جديدة
+الهدف الثالث- تدريب العاملين
+الهدف (4): خفض الكلفة
+=>
+تحسين جودة المنتج
+فتح أسواق جديدة
+تدريب العاملين
+خفض الكلفة
+
+== Arabic ordinals with sub-points
+أولاً: البنية التحتية
+أ- تعبيد الطرق
+ب- شبكة الصرف
+ثانياً: التعليم
+أ- روضة أطفال
+ثالثاً: الصحة
+=>
+البنية التحتية :: تعبيد الطرق؛ شبكة الصرف
+التعليم :: روضة أطفال
+الصحة
+
+== labels on lines of their own
+Priority One
+Clean water
+Priority Two
+Safe roads
+Priority Three
+Local jobs
+=>
+Clean water
+Safe roads
+Local jobs
+
+== numbers on lines of their own
+01
+Clean water
+02
+Safe roads
+03
+Local jobs
+=>
+Clean water
+Safe roads
+Local jobs
+
+== French labels
+Axe 1 : Soutenir les ateliers
+Axe 2 : Former les jeunes
+Troisième axe : Exporter
+=>
+Soutenir les ateliers
+Former les jeunes
+Exporter
+
+== labels that say something
+Road repair
+Hall 1: new roof
+Hall 2: new floor
+Hall 3: lights
+=>
+Road repair
+Hall 1: new roof
+Hall 2: new floor
+Hall 3: lights
+
+== Markdown bullets
+## Priorities for 2027
+
+- **Cold store**: near the market
+  - two rooms
+  - solar power
+- *Packing line*
+- [Quality mark](https://example.org/mark)
+=>
+!heading Priorities for 2027
+Cold store: near the market :: two rooms; solar power
+Packing line
+Quality mark
+
+== Markdown headings as options
+# Valley plan
+We agreed on three things.
+### 1. Clean water
+New wells in the north.
+### 2. Safe roads
+- A bypass
+- Lights
+### 3. Local jobs
+=>
+!heading Valley plan
+!heading We agreed on three things.
+Clean water :: New wells in the north.
+Safe roads :: A bypass; Lights
+Local jobs
+
+== Markdown sections of which one has the list
+## Vision
+A valley that young people want to stay in.
+## Goals
+* Clean water
+* Safe roads
+=>
+!remark Vision
+!remark A valley that young people want to stay in.
+!heading Goals
+Clean water
+Safe roads
+
+== titles with descriptions
+Our priorities
+
+Clean water
+Every house is connected to the network.
+
+Safe roads
+No child walks on a road without a pavement.
+
+Local jobs
+Young people find work in the valley.
+=>
+!heading Our priorities
+Clean water :: Every house is connected to the network.
+Safe roads :: No child walks on a road without a pavement.
+Local jobs :: Young people find work in the valley.
+
+== titles with wrapped descriptions
+Clean water
+Every house in the valley is connected to the network, and the
+old pipes are replaced.
+Safe roads
+No child walks to school on a road that has no pavement or no
+lights.
+Local jobs
+Young people find work in the valley.
+=>
+Clean water :: Every house in the valley is connected to the network, and the old pipes are replaced.
+Safe roads :: No child walks to school on a road that has no pavement or no lights.
+Local jobs :: Young people find work in the valley.
+
+== bold titles with descriptions
+**الماء**
+ربط كل بيت بالشبكة
+**الطرق**
+رصيف لكل طريق يؤدي إلى مدرسة
+=>
+الماء :: ربط كل بيت بالشبكة
+الطرق :: رصيف لكل طريق يؤدي إلى مدرسة
+
+== a sheet with a title, headings and a total
+Valley plan→→
+No→Priority→Cost
+1→Cold store→50,000
+2→Packing line→30,000
+3→Total quality management→10,000
+→Total→90,000
+=>
+!heading Valley plan
+!heading No Priority Cost
+Cold store
+Packing line
+Total quality management
+!total Total 90,000
+!column Cost
+
+== a sheet whose first column is a category
+القطاع→اسم المشروع→التكلفة
+الطرق→تعبيد شارع السوق→٥٠٠٠٠
+الطرق→إنارة المدخل→٢٠٠٠٠
+الصحة→عيادة ليلية→٩٠٠٠
+المجموع→→٧٩٠٠٠
+=>
+!heading القطاع اسم المشروع التكلفة
+تعبيد شارع السوق
+إنارة المدخل
+عيادة ليلية
+!total المجموع ٧٩٠٠٠
+!column القطاع
+!column التكلفة
+
+== a Markdown table
+| # | Measure | Who |
+|---|---------|-----|
+| M1 | **Cold store** | Growers |
+| M2 | Packing line | Council |
+=>
+!heading # Measure Who
+Cold store
+Packing line
+!column Who
+
+== cells with line breaks
+"Shared cold store
+near the market"
+Night bus
+=>
+Shared cold store near the market
+Night bus
+
+== messages from a chat
+[10:09, 24/02/2027] Chair: What should come first?
+[10:11, 24/02/2027] Member A: Cold store
+[10:12, 24/02/2027] +970 599 000 000: Packing line: a small one
+24/02/2027, 10:13 - Member C: <Media omitted>
+[٢٤/٢/٢٠٢٧، ١٠:١٤ ص] سلمى: علامة جودة
+[10:15, 24/02/2027] Chair: Thank you all
+=>
+!heading What should come first?
+Cold store
+Packing line: a small one
+!remark <Media omitted>
+علامة جودة
+!remark Thank you all
+
+== messages below their senders
+Member A, [24.02.2027 10:11]
+Cold store
+
+Member B, [24.02.2027 10:12]
+Packing line
+=>
+Cold store
+Packing line
+
+== one message with a greeting and a signature
+السلام عليكم ورحمة الله
+هذه مقترحات اللجنة:
+🔹 *مختبر فحص*
+🔹 مركز تصميم
+🔹 تدريب مهني
+وشكرًا لكم
+أبو خليل
+=>
+!remark السلام عليكم ورحمة الله
+!heading هذه مقترحات اللجنة:
+مختبر فحص
+مركز تصميم
+تدريب مهني
+!remark وشكرًا لكم
+!remark أبو خليل
+
+== a plain list between an introduction and a closing sentence
+The members agreed on the following:
+Cold store
+Packing line
+Quality mark
+These priorities will be reviewed every year.
+=>
+!heading The members agreed on the following:
+Cold store
+Packing line
+Quality mark
+!remark These priorities will be reviewed every year.
+
+== a list in a letter
+The council will:
+(a) repair the road;
+(b) replace the roof; and
+(c) open the clinic.
+=>
+!heading The council will:
+repair the road
+replace the roof
+open the clinic
+
+== a selection that missed the first number
+Road repair
+2. School roof
+3. Night clinic
+=>
+Road repair
+School roof
+Night clinic
+
+== a number typed twice, one missing, and a last line without one
+1. Road repair
+2. School roof
+2) Night clinic
+Youth club
+4. A shared cold store for the growers of the valley
+Other
+=>
+Road repair
+School roof
+Night clinic
+Youth club
+A shared cold store for the growers of the valley
+Other
+
+== a plain list with long, short and lowercase lines
+Build a shared testing laboratory for the leather sector
+night bus
+Services that the members are willing to pay for
+Evening courses.
+Set clear goals
+Thank you cards
+=>
+Build a shared testing laboratory for the leather sector
+night bus
+Services that the members are willing to pay for
+Evening courses.
+Set clear goals
+Thank you cards
+
+== a plain Arabic list of long lines
+إنشاء مختبر مشترك لفحص الجلود قبل تصديرها إلى الخارج
+تدريب الشباب على مهن الدباغة والخياطة في الكلية التقنية
+فتح مركز للتصميم يخدم الورش الصغيرة في المحافظة كلها.
+معرض دائم
+=>
+إنشاء مختبر مشترك لفحص الجلود قبل تصديرها إلى الخارج
+تدريب الشباب على مهن الدباغة والخياطة في الكلية التقنية
+فتح مركز للتصميم يخدم الورش الصغيرة في المحافظة كلها.
+معرض دائم
+`;
+
+export const SAMPLES = TEXT.split('\n== ')
+  .slice(1)
+  .map((sample) => {
+    const [, name, text, expected] = /^(.*?)\n(.*)\n=>\n(.*)$/su.exec(sample.trimEnd()) ?? [];
+    const lines = expected.split('\n');
+    return {
+      name,
+      text: text.replaceAll('→', '\t'),
+      options: lines.filter((line) => !line.startsWith('!')),
+      skipped: lines.filter((line) => line.startsWith('!')),
+    };
+  });
