@@ -51,7 +51,7 @@ inEachEngine('the sample workshop', (place) => {
       assert.deepEqual((await running.workshops()).map(({ participants }) => participants).sort(), [0, 0, 40]);
     });
 
-  test('has a finished plan one click from the start page, and help for each mode', async (t) => {
+  test('has a finished plan in the start page’s menu, and help for each mode', async (t) => {
     const running = await server(t, null, ['--sample']),
       desk = await openStartPage(await place.context(t), running, 'ar');
     await desk.click('[data-act="sample-tour"]');

@@ -9,6 +9,7 @@ import { poll } from '../support/agenda.mjs';
 import { create } from '../support/http.mjs';
 import { until } from '../support/until.mjs';
 import { violations } from './room/axe.mjs';
+import { pastes } from './room/editor.mjs';
 import { Phone } from './room/people.mjs';
 import { arrivesInConsole, backToStart, createFromTemplate, openStartPage, pressesOnRow } from './room/start_page.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
@@ -49,16 +50,38 @@ inEachEngine(
       );
     });
 
+    test('shows the ballot of a list that is pasted as the question, and creates what it shows', async (t) => {
+      const running = await server(t, null),
+        desk = await openStartPage(await place.context(t), running);
+      await pastes(desk, '[data-field="question"]', 'What first?\n1. Skills\n- Courses\n- Visits\n2. Fair\nThank you');
+      await desk.seesTextIn('[data-part="ballot-question"]', 'What first?');
+      await desk.seesTextIn('[data-part="list-options"]', 'Courses; Visits');
+      assert.deepEqual(await violations(desk.page), []);
+      await desk.click('[data-part="list-skipped"] li:last-child [data-act="include-line"]');
+      await desk.click('[data-act="toggle-sub-points"]');
+      await desk.fills('[data-field="seats"]', '5');
+      await desk.click('[data-act="new-workshop"]');
+      await seesProblem(desk, 'The number to adopt');
+      await desk.fills('[data-field="seats"]', '3');
+      await desk.click('[data-act="new-workshop"]');
+      await arrivesInConsole(desk, running);
+      const [{ title, options, params }] = (await agendaOf(running)).items;
+      assert.deepEqual(
+        [title, options.map(({ text }) => text), params.seats],
+        ['What first?', ['Courses', 'Visits', 'Fair', 'Thank you'], 3],
+      );
+    });
+
     test('follows the text’s language until one is chosen, and holds the results of a weighted vote', async (t) => {
       const running = await server(t, null),
         desk = await openStartPage(await place.context(t), running),
-        language = '[data-field="workshop-language"]';
+        language = '[data-field="first-language"]';
       await desk.fills('[data-field="question"]', 'ما أولوياتنا؟');
       await until('Arabic is offered', async () => (await desk.valueIn(language)) === 'ar');
+      await desk.click('[data-act="workshop-settings"]');
       await desk.picks(language, 'fr');
       await desk.fills('[data-field="options"]', 'مختبر\nتدريب\nمختبر');
-      await desk.seesTextIn('[data-part="vote-summary"]', 'duplicate of line 1');
-      await desk.click('[data-act="workshop-settings"]');
+      await desk.seesTextIn('[data-part="list-skipped"]', 'Duplicate, left out: مختبر');
       await desk.page.type('[data-field="group"]', 'Makers');
       await desk.click('[data-field="weigh"]');
       await desk.fills('[data-field="weight"]', '2');

@@ -9,8 +9,8 @@ import { Chip, Note, Status, UserText } from '../components/text.jsx';
 import { useDrag } from '../components/use_drag.js';
 import { categoriesFor } from '../ideas/categories.js';
 import { DEFAULT_REASON } from '../ideas/hidden_texts.jsx';
+import { repeatAmong } from '../paste/spelling.js';
 import { IdeaText, Queue, TopicCard } from './cards.jsx';
-import { equalTopics } from './equal_topics.js';
 import { findTopics, similarTopic } from './finding.js';
 import { pasteFlipChart } from './flip_chart_dialog.jsx';
 import { boardCommand } from './keys.js';
@@ -221,7 +221,7 @@ function LoadedBoard({ item, session }) {
 /** Offers to join two topics that have one title. @param {{topics: Topic[], session: BoardProps['session']}} props */
 function EqualTopics({ topics, session }) {
   const { t } = useDesk(),
-    { first, repeat } = equalTopics(topics) ?? {};
+    { first, repeat } = repeatAmong(topics, ({ text }) => text) ?? {};
   if (!first || !repeat) return null;
   return (
     <div class="sorting-equal row" data-warning="equal-topics">

@@ -2,6 +2,7 @@
 
 import { standingRound } from '../../shared/result.js';
 import { isCards } from '../../shared/stacks.js';
+import { repeatAmong } from '../paste/spelling.js';
 import { isWaitingForOptions } from '../state/steps.js';
 import { isCarrying, outcomeKey } from '../state/ui.js';
 import { ballotsFor, isCarried } from './carry.js';
@@ -20,12 +21,15 @@ export const mergesNext = (state, ui) => (/** @type {Item} */ item) => {
 };
 
 /**
- * The step that gives the topics to the vote that waits for them. It needs no form if no idea is left over.
+ * The step that gives the topics to the vote that waits for them. It needs no form if no idea is left over and no two topics have one title.
  * @param {State} state @param {Item} item @returns {import('../state/steps.js').Step | null} null unless the ideas are sorted
  */
 export function topicsStep(state, item) {
   const { outcomes } = outcomesOf(state, item, standingRound(item)),
     [vote] = ballotsFor(state, item);
   if (!isMostlySorted(outcomes) || vote?.carries !== item.id || !isWaitingForOptions(vote)) return null;
-  return { do: 'carry', item: item.id, is_ready: outcomes.every(({ topic, categorised }) => topic && !categorised) };
+  const is_ready =
+    outcomes.every(({ topic, categorised }) => topic && !categorised) &&
+    !repeatAmong(outcomes, ({ option: { text } }) => (typeof text === 'string' ? text : Object.values(text)[0]));
+  return { do: 'carry', item: item.id, is_ready };
 }

@@ -13,6 +13,7 @@ import { useFocusInvalid } from '../components/hooks.js';
 import { ErrorText, Note, Status, TextList, UserText } from '../components/text.jsx';
 import { FAMILIES, hasOptions, kindOf } from '../editor/catalogue.js';
 import { wrongWords } from '../editor/mistakes.js';
+import { repeatAmong } from '../paste/spelling.js';
 import { isCarrying } from '../state/ui.js';
 import { underMeeting } from '../meeting/rules.js';
 import { TIE_BREAK_ONLY, ballotOf, ballotsFor, changesIn, reworded, rowsOf, seatsFor, tieBreakOf } from './carry.js';
@@ -125,6 +126,10 @@ function NextBallotForm({ choices }) {
     existing = (target?.options ?? []).filter(
       ({ id, text }) => !rows.some(({ own }) => own.includes(id)) && what.options.some((one) => one.text === text),
     );
+  const repeated = repeatAmong(
+    rows.filter(({ ticked }) => ticked),
+    ({ text }) => i18n.pick(text).text,
+  );
   const only_settles = choices.into === TIE_BREAK_ONLY,
     /** @type {[string, string][]} */
     nowhere = only_settles || tiedIn(state, source).length > 0 ? [[TIE_BREAK_ONLY, t('carry_nowhere')]] : [];
@@ -185,6 +190,12 @@ function NextBallotForm({ choices }) {
           ))}
         </div>
       )}
+      <Note
+        class="warning"
+        role="alert"
+        data-warning="equal-options"
+        text={repeated && t('carry_equal', { title: i18n.pick(repeated.first.text).text })}
+      />
       <ErrorText>{mistake && wrongWords(i18n, choices.method, mistake)}</ErrorText>
       {places > 0 && (
         <div

@@ -24,6 +24,17 @@ export function firstEquals(texts) {
 }
 
 /**
+ * @template Value
+ * @param {Value[]} values @param {(value: Value) => string} textOf
+ * @returns {{first: Value, repeat: Value} | undefined} the first two that say the same
+ */
+export function repeatAmong(values, textOf) {
+  const firsts = firstEquals(values.map(textOf)),
+    at = firsts.findIndex((first, own) => first !== own);
+  return at < 0 ? undefined : { first: values[firsts[at]], repeat: values[at] };
+}
+
+/**
  * The same wording, or one long word with an inner letter added, dropped or swapped with its neighbour. A replaced letter does not
  * count (Iceland, Ireland), nor does any change to a number, a short word or either end of a word (employer, employee).
  * @param {Spelling} a @param {Spelling} b

@@ -2,7 +2,6 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { findTopics, similarTopic } from '../../desk/board/finding.js';
-import { equalTopics } from '../../desk/board/equal_topics.js';
 import { boardCommand } from '../../desk/board/keys.js';
 import { positionsOf } from '../../desk/board/model.js';
 import { REACTION_MS, createSession } from '../../desk/board/session.js';
@@ -116,10 +115,4 @@ test('a topic is found without its article, and highlighted only for similar wor
   assert.deepEqual(findTopics(topics, 'التدريب'), [topics[1]]);
   assert.equal(similarTopic(topics, 'مختبر فحص'), topics[0].id);
   assert.equal(similarTopic(topics, 'قروض ميسرة'), undefined);
-});
-
-test('two topics are equal if a reader would take their titles for the same', () => {
-  const topics = ['Training', 'Storage', 'training!'].map((text, at) => ({ id: `t${at}`, text }));
-  assert.deepEqual(equalTopics(topics), { first: topics[0], repeat: topics[2] });
-  assert.equal(equalTopics(topics.slice(1)), undefined);
 });

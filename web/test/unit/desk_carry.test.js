@@ -127,6 +127,15 @@ function sorted(topics, unsorted = [], titles = {}) {
   return round;
 }
 
+test('two topics with one title do not go on the ballot without a form', () => {
+  const isReady = (titles) => {
+    const state = stateOf(sorted({ A: ['a1'], B: ['b1'] }, [], titles), priorities);
+    return topicsStep(state, state.items.ideas)?.is_ready;
+  };
+  assert.equal(isReady({ A: 'Training', B: 'training' }), false);
+  assert.equal(isReady({ A: 'Training', B: 'Storage' }), true);
+});
+
 test('topics go on the ballot without a form, unless ideas are left over', () => {
   const topics = { A: ['a1', 'a2'], B: ['b1'] },
     [done, left] = [[], ['x', 'y']].map((unsorted) => stateOf(sorted(topics, unsorted), priorities));

@@ -72,6 +72,10 @@ test('a flip chart loses its bullets and numbering, and keeps its figures and re
   assert.deepEqual(ideas('•\tA lab\n24 hour power\n-10% duty\nــــ'), ['A lab', '24 hour power', '-10% duty']);
 });
 
+test('no-break spaces between words and a code fence do not reach the ballot', () => {
+  assert.deepEqual(optionsOf('```\nCold\u00A0store\n5\u00A0km of road\n```'), ['Cold store', '5\u00A0km of road']);
+});
+
 test('a question that runs over several lines is no list', () => {
   assert.equal(isList('Which of these\nshould the council\ndo first?'), false);
   assert.equal(isList('Which first?\n1. Road\n2. School'), true);

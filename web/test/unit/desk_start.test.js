@@ -1,11 +1,40 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { adoptedCount } from '../../desk/start/fill_template.js';
+import { adoptedCount, fillTemplate } from '../../desk/start/fill_template.js';
 import { isMostlyArabic } from '../../desk/translations/languages.js';
 
 test('the number of adopted priorities suits the length of the list', () => {
   assert.deepEqual([2, 3, 4, 6, 8, 10, 13, 200].map(adoptedCount), [1, 1, 2, 3, 3, 4, 5, 5]);
+});
+
+const EXAMPLE = { title: { en: 'Example?' }, options: [{ id: 'a', text: { en: 'A' } }], params: { seats: 1 } };
+const fill = (typed) =>
+  fillTemplate(
+    { agenda: { sawt: 1, items: [EXAMPLE] }, fields: ['question', 'options'] },
+    { question: '', options: '', seats: null, choices: {}, ...typed },
+  );
+
+test('the example’s options stay only with the example’s question', () => {
+  assert.deepEqual(fill({}), { agenda: { sawt: 1, items: [EXAMPLE] } });
+  const { agenda, wrong } = fill({ question: 'Which road?' });
+  assert.deepEqual([agenda.items[0].options, wrong.at], [[], 'options']);
+});
+
+test('sub-points become an option’s detail', () => {
+  assert.deepEqual(fill({ options: '1. Skills\n- Courses\n2. Fair' }).agenda.items[0].options, [
+    { id: 'o1', text: 'Skills', detail: 'Courses' },
+    { id: 'o2', text: 'Fair' },
+  ]);
+});
+
+test('the number to adopt may be typed in any digits, up to the number of options', () => {
+  const read = (seats) => {
+    const { agenda, wrong } = fill({ options: 'Lab\nFair\nRoad\nRoof', seats });
+    return wrong?.at ?? agenda.items[0].params.seats;
+  };
+  assert.deepEqual([null, '', '٣', ' 4'].map(read), [2, 2, 3, 4]);
+  assert.deepEqual(['0', '5', '1.5', 'two'].map(read), ['seats', 'seats', 'seats', 'seats']);
 });
 
 test('a list is Arabic despite a Latin name, but not because of one Arabic word or the same script', () => {

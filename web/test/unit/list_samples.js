@@ -503,6 +503,83 @@ Youth club
 A shared cold store for the growers of the valley
 Other
 
+== long titles above paragraphs
+تطوير برامج البلدية لتلائم حاجات السكان في كل الأحياء
+نجحت في السنوات السابقة المشاريع التي صممت مع المجتمع المحلي ومؤسساته ولذلك نستمر في هذا النهج ونوسعه ليشمل القرى المجاورة كلها.
+ومن ذلك عقد لقاءات دورية مع السكان لسماع آرائهم في الخدمات.
+بناء الشراكات
+تسعى البلدية إلى عقد اتفاقيات مع الجامعات والقطاع الخاص لتنفيذ مشاريع مشتركة.
+زيادة الإيرادات
+تراجع البلدية رسوم الخدمات كل سنتين وتؤجر ما لا تستعمله من أملاكها.
+=>
+تطوير برامج البلدية لتلائم حاجات السكان في كل الأحياء :: نجحت في السنوات السابقة المشاريع التي صممت مع المجتمع المحلي ومؤسساته ولذلك نستمر في هذا النهج ونوسعه ليشمل القرى المجاورة كلها. ومن ذلك عقد لقاءات دورية مع السكان لسماع آرائهم في الخدمات.
+بناء الشراكات :: تسعى البلدية إلى عقد اتفاقيات مع الجامعات والقطاع الخاص لتنفيذ مشاريع مشتركة.
+زيادة الإيرادات :: تراجع البلدية رسوم الخدمات كل سنتين وتؤجر ما لا تستعمله من أملاكها.
+
+== a title after the longest bullet
+الجودة
+- مختبر مشترك لفحص الجلود قبل تصديرها إلى الأسواق الخارجية
+- مواصفات موحدة تلتزم بها كل الورش الصغيرة في المحافظة
+المهارات
+- دورات مسائية
+=>
+الجودة :: مختبر مشترك لفحص الجلود قبل تصديرها إلى الأسواق الخارجية؛ مواصفات موحدة تلتزم بها كل الورش الصغيرة في المحافظة
+المهارات :: دورات مسائية
+
+== a narrow column
+تهدف الخطة إلى:
+• تحسين مستوى الخدمات
+المقدمة للمواطنين
+• زيادة الإيرادات
+=>
+!heading تهدف الخطة إلى:
+تحسين مستوى الخدمات المقدمة للمواطنين
+زيادة الإيرادات
+
+== a list in one paragraph
+We will: (1) repair the road; (2) replace the roof; and (3) open the clinic.
+=>
+!heading We will:
+repair the road
+replace the roof
+open the clinic
+
+== a budget with codes, a section and a named total
+Ref→Scheme→2027/28
+A1→Leisure centre roof→120
+→Housing→
+B1→Repair grants→900
+→Total capital programme→1,020
+=>
+!heading Ref Scheme 2027/28
+Leisure centre roof
+!heading Housing
+Repair grants
+!total Total capital programme 1,020
+!column 2027/28
+
+== quoted cells below two rows of headings
+"Valley plan"→"2027"
+"Project"→"Cost"
+"Cold store"→"5000"
+"Packing line"→"300"
+=>
+!heading Valley plan 2027
+!heading Project Cost
+Cold store
+Packing line
+!column Cost
+
+== comma-separated text
+No,Priority,Cost
+1,"Packing line, small",300
+2,Cold store,5000
+=>
+!heading No Priority Cost
+Packing line, small
+Cold store
+!column Cost
+
 == a plain list with long, short and lowercase lines
 Build a shared testing laboratory for the leather sector
 night bus

@@ -18,8 +18,8 @@ const PREFIX = new RegExp(
 );
 /** A line of its own above a message, in Telegram, Teams and Slack. */
 const HEADER = new RegExp(String.raw`^(?:\[${STAMP}\]\s${SENDER}|${SENDER}\s\[${STAMP}\]|${SENDER}\s${STAMP})$`, 'iu');
-/** What the chat wrote itself: a line with a date but no sender, or "<Media omitted>". */
-const NOTICE = new RegExp(String.raw`^(?:${DATE}${GAP}${TIME}\s-\s|<[^<>]+>$)`, 'iu');
+/** No suggestion: a line with a date but no sender, "<Media omitted>", or only an emoji. */
+const NOTICE = new RegExp(String.raw`^(?:${DATE}${GAP}${TIME}\s-\s|<[^<>]+>$|\w+ omitted$|[^\p{L}\p{N}]+$)`, 'iu');
 
 /** Chats put direction marks around dates and phone numbers. @param {string} text */
 const visible = (text) => text.replace(/[\u061C\u200E\u200F\u202A-\u202E\u2066-\u2069]/gu, '');

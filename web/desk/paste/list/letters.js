@@ -13,9 +13,10 @@ const SEQUENCES = [
   ...sequencesOf('list_ordinals'),
 ];
 
+/** A sign follows the word, except after an Arabic adverb such as أولًا. */
 const WORD = at_start(
   `[([]?${SPACE}?(\\p{L}[\\p{L}\\p{M}]{0,15}?(?: عشر\\p{L}?\\p{M}?)?)` +
-    `(?:${SPACE}?[)\\]][.:\\-–—]?|\\u0640*${SPACE}?[.\\-–—:/,،\\u0640][-–]?(?=${SPACE}|\\p{Script=Arabic})|(?=\\t))`,
+    `(?:${SPACE}?[)\\]][.:\\-–—]?|\\u0640*${SPACE}?[.\\-–—:/,،\\u0640][-–]?(?=${SPACE}|\\p{Script=Arabic})|(?=\\t)|(?<=\\p{L}{3}\\p{M}?\\u0627\\p{M}?)(?= ))`,
 );
 
 /** @param {string} text @returns {{word: string, is_capital: boolean, length: number} | undefined} */

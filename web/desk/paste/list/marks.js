@@ -1,6 +1,7 @@
 // Takes the bullets, numbers, letters and labels off a list's lines, and keeps each as the line's mark. Pure.
 
 import { sameForm } from '../../../shared/same_form.js';
+import { isOptionLabel } from '../agenda_marks.js';
 import { bulletsOf, hasBullet } from './bullets.js';
 import { labelAt, labelsOf } from './labels.js';
 import { letterAt, lettersOf } from './letters.js';
@@ -67,8 +68,8 @@ function withLoneMarksJoined(lines) {
   );
   if (pairs.every((line, at) => line === lines[at])) return lines;
   const joins = marked(pairs).map(({ mark }, at) => !!mark && pairs[at] !== lines[at]);
-  // "Option 1" and "Option 2" may be options themselves.
-  const least = lines.some(({ text }, at) => joins[at] && /[\p{L}\p{N}]$/u.test(text)) ? 3 : 2;
+  // "1" and "2", or "Option 1" and "Option 2", may be options themselves.
+  const least = lines.some(({ text }, at) => joins[at] && (/^\p{Nd}+$/u.test(text) || isOptionLabel(text))) ? 3 : 2;
   if (joins.filter(Boolean).length < least) return lines;
   return lines.flatMap((line, at) => (joins[at - 1] ? [] : joins[at] ? pairs[at] : line));
 }

@@ -27,7 +27,7 @@ const NUMBERINGS = [
   ['weak', at_start(`#${NUMBER}[.:]?(?=${SPACE})`)],
   ['weak', at_start(`${NUMBER}[°º](?=${SPACE})`)],
   // Lists copied out of a page that runs to the left have the sign of "1-" before the number.
-  ['weak', at_start(`[-–.)]${NUMBER}(?=${SPACE}*\\p{Script=Arabic})`)],
+  ['weak', at_start(`[-–.()]${NUMBER}\\(?(?=${SPACE}*\\p{Script=Arabic})`)],
 ];
 const KEYCAPS = /^(?:(?:\d\uFE0F?\u20E3)+|🔟)/u;
 const CIRCLED = /^[\u2460-\u2473\u2776-\u277F]/u;

@@ -46,7 +46,8 @@ function levelOf(open, { mark, indent, emphasis }) {
 /** What a line without a mark is, between two marked ones. @param {Line} line @param {Line} before @param {Line} next @param {boolean} are_described */
 function roleBetween(line, before, next, are_described) {
   const is_sibling = before.mark?.style === next.mark?.style;
-  if (endsWithColon(line.text) && wordCount(line.text) <= 8 && is_sibling && !hasTitleMark(next)) return 'heading';
+  if (endsWithColon(line.text) && wordCount(line.text) <= 8 && is_sibling && !are_described && !hasTitleMark(next))
+    return 'heading';
   if (line.is_apart || (is_sibling && next.mark?.value === (before.mark?.value ?? NaN) + 2)) return 'option';
   const lacks_bullet =
     isBullet(before.mark) &&

@@ -14,7 +14,8 @@ const isSetOff = (neighbour, others) => neighbour.follows_blank && !others.slice
 /** A sentence about the list. @param {Line} line @param {Line[]} others @param {boolean} is_set_off */
 function isComment({ text }, others, is_set_off) {
   if (wordCount(text) < 6 || !endsSentence(text)) return false;
-  const stands_out = !others.some((other) => endsSentence(other.text));
+  // The last option may end the sentence that the list is part of.
+  const stands_out = !others.slice(0, -1).some((other) => endsSentence(other.text));
   return (
     [stands_out, is_set_off, mentionsList(text) && !others.some((other) => mentionsList(other.text))].filter(Boolean)
       .length > 1
@@ -55,26 +56,35 @@ function titlesOfPairs(lines) {
     titles.every(({ text }) => endsWithColon(text)) ||
     (titles.slice(1).every((line) => line.follows_blank) && !descriptions.some((line) => line.follows_blank));
   /** @param {Line} line @param {number} at */
-  const describes = ({ text, is_apart }, at) =>
-    !is_apart &&
-    text.length > titles[at].text.length &&
-    (endsSentence(text)
-      ? wordCount(text) > 3
-      : text.length >= Math.max(are_signalled ? 35 : 55, titles[at].text.length * 1.5));
+  function describes({ text, is_apart }, at) {
+    const ratio = text.length / titles[at].text.length;
+    if (is_apart) return false;
+    if (endsSentence(text)) return ratio > 1 && wordCount(text) > 3;
+    return wordCount(text) >= 5 && ratio >= (are_signalled || text.length >= 55 ? 1.5 : 2.5);
+  }
   const is_complete = lines.length % 2 === 0 || endsSentence(lines[lines.length - 1].text);
   const are_pairs = is_complete && titles.every(({ text }) => isTitle(text)) && descriptions.every(describes);
   return are_pairs && titles.length >= (are_signalled ? 2 : 3) ? titles : undefined;
 }
 
-/** @param {Line[]} lines @returns {Line[] | undefined} the titles, if each is followed by whole sentences, however many */
+/** @param {Line[]} lines @returns {Line[] | undefined} the titles, if one or more paragraphs follow each */
 function titlesOfParagraphs(lines) {
-  const titles = lines.filter(({ text }) => isTitle(text));
-  const are_paragraphs = lines.every((line, at) =>
-    titles.includes(line)
-      ? lines[at + 1] && !titles.includes(lines[at + 1])
-      : at > 0 && endsSentence(line.text) && wordCount(line.text) >= 10 && !line.is_apart,
-  );
-  return are_paragraphs && titles.length > 2 ? titles : undefined;
+  /** @param {Line} line */
+  const isParagraph = ({ text, is_apart }) => !is_apart && wordCount(text) >= (endsSentence(text) ? 10 : 20);
+  const titles = lines.filter(
+      (line, at) =>
+        !isParagraph(line) &&
+        lines[at + 1] &&
+        isParagraph(lines[at + 1]) &&
+        lines[at + 1].text.length > line.text.length * 1.5,
+    ),
+    others = lines.filter((line) => !titles.includes(line));
+  const are_paragraphs =
+      titles[0] === lines[0] && others.every(isParagraph) && most(others, ({ text }) => endsSentence(text)),
+    are_long = others.every(({ text }) => wordCount(text) >= 20);
+  return are_paragraphs && titles.length >= (are_long ? 2 : 3) && !most(titles, ({ text }) => endsSentence(text))
+    ? titles
+    : undefined;
 }
 
 /** @param {Line[]} lines @param {number} from @param {Line[]} options @returns {Line[]} */
@@ -94,11 +104,17 @@ export function withImpliedMarks(lines, titled) {
   for (; ; from++) {
     const rest = lines.slice(from),
       titles = titlesOfPairs(rest) ?? titlesOfParagraphs(rest);
-    if (titles && !isListName(titles[0].text)) return withOptions(lines, from, titles);
-    const is_above_pairs =
-      from === 0 &&
-      (mentionsList(rest[0]?.text ?? '') || endsSentence(rest[0]?.text ?? '')) &&
-      titlesOfPairs(rest.slice(1));
+    if (
+      titles &&
+      !isListName(titles[0].text) &&
+      (titles.every(({ text }) => endsWithColon(text)) || !introduces(titles[0].text))
+    )
+      return withOptions(lines, from, titles);
+    const below = rest.slice(1),
+      is_above_pairs =
+        below.length > 0 &&
+        (mentionsList(rest[0].text) || !isTitle(rest[0].text)) &&
+        (titlesOfPairs(below) ?? titlesOfParagraphs(below));
     if (from === INTRODUCTION_LINES_MAX || !(is_above_pairs || startsWithHeading(rest, titled))) break;
   }
   let to = lines.length;

@@ -6,6 +6,7 @@ import { splitCosts } from '../costs.js';
 import { firstEquals } from '../spelling.js';
 import { withoutSenders } from './chat.js';
 import { withoutFormatting } from './formatting.js';
+import { withInlineListSplit } from './inline.js';
 import { endsSentence, introduces, isQuestion, most, withoutColon } from './line.js';
 import { withMarks } from './marks.js';
 import { linesBelow, outlineOf, subPointsOf, withSubPointsRaised } from './outline.js';
@@ -53,7 +54,7 @@ import { withWrappedLinesJoined } from './wrapping.js';
 /** @typedef {Line & Omit<ListOption, 'text'>} Entry */
 
 /** A longer heading is an introduction, and no question for the projector. */
-const QUESTION_LENGTH_MAX = 120;
+const QUESTION_LENGTH_MAX = 70;
 /** The reader compares lines with each other, so a text far beyond any ballot is taken as typed. */
 const LINES_MAX = 2000;
 
@@ -72,7 +73,8 @@ function withTotalOrSigns(line) {
 
 /** @param {string} text @param {Choices & Context} reading @returns {import('./outline.js').Outline} */
 function outlineIn(text, { costs, by_line, titled = false, included = [] }) {
-  const all = withoutFormatting(withoutSenders(linesOf(rowsIn(text), { costs, included }))).map(withTotalOrSigns),
+  const pasted = linesOf(rowsIn(text), { costs, included }),
+    all = withInlineListSplit(withoutFormatting(withoutSenders(pasted))).map(withTotalOrSigns),
     typed = new Map(all.map((line) => [line.at, line]));
   const marked = withMarks(all.filter(({ left }) => !left)),
     empty = marked.filter((line) => isSigns(line.text)),

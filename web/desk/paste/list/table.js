@@ -4,7 +4,7 @@ import { westernDigits } from '../../../shared/numbers.js';
 import { withoutEmphasis } from './formatting.js';
 import { most } from './line.js';
 import { isLoneMark } from './marks.js';
-import { formOf, isColumnHeading, isOptionHeading, isTotal } from './vocabulary.js';
+import { beginsAsTotal, formOf, isColumnHeading, isOptionHeading, isTotal } from './vocabulary.js';
 
 /** @typedef {import('../cells.js').Row} Row */
 /** @typedef {import('./line.js').Line} Line */
@@ -12,40 +12,48 @@ import { formOf, isColumnHeading, isOptionHeading, isTotal } from './vocabulary.
 
 /** Columns without a heading belong together, like a first and a family name, if no cell is longer than this. */
 const NAME_PART_LENGTH_MAX = 20;
+/** A table's headings are within so many rows of its start. */
+const HEAD_ROWS_MAX = 4;
 
 /** @param {string[]} cells */
 const filled = (cells) => cells.filter((cell) => cell !== '');
 
 /** An amount, a date or a code. @param {string} cell */
 const isFigure = (cell) =>
-  /^\P{L}*\p{L}{0,3}\P{L}*\p{Nd}\P{L}*(?:\p{L}{1,9}\P{L}*){0,2}$/u.test(cell) && cell.length < 30;
+  cell.length < 30 && /^\P{L}*\p{L}{0,3}\P{L}*\p{Nd}\P{L}*(?:\p{L}{1,9}\P{L}*){0,2}$/u.test(cell);
 
 /** The rule under the headings of a Markdown table. @param {Row} row */
 const isRule = ({ cells }) => cells.every((cell) => /^:?-+:?$/u.test(cell));
 
-/** Splits the rows of a Markdown table, and of comma-separated text that has known headings. @param {Row[]} rows @returns {Row[]} */
+/** The rule under a Markdown table's headings, or bars around most rows, show it. @param {string[]} texts */
+const hasBars = (texts) =>
+  texts.some((text) => /^[|:\s-]+$/u.test(text) && /-\s?:?\s?\|/u.test(text)) ||
+  most(texts, (text) => /^\|.*\|$/u.test(text));
+
+/** Commas and semicolons separate cells only below known headings, where no space follows them. @param {string[]} texts @param {string} sign */
+const isSeparatedBy = (texts, sign) =>
+  most(texts, (text) => text.includes(sign)) &&
+  texts.slice(0, HEAD_ROWS_MAX).some((text) => isHeadingRow(split(text, sign)) && !text.includes(`${sign} `));
+
+/** @param {string} cell */
+const unquoted = (cell) => cell.replace(/^"(.*)"$/u, '$1');
+
+/** Splits the rows of a Markdown table and of comma-separated text. @param {Row[]} rows @returns {Row[]} */
 function withCells(rows) {
-  const texts = rows.map(({ cells }) => cells.join(' ').trim());
-  const has_bars =
-    texts.some((text) => /^[|:\s-]+$/u.test(text) && /-\s?:?\s?\|/u.test(text)) ||
-    most(texts, (text) => /^\|.*\|$/u.test(text));
-  const sign = has_bars
-    ? '|'
-    : [...',;|'].find((one) =>
-        texts.slice(0, 4).some((text) => isHeadingRow(split(text, one)) && !text.includes(`${one} `)),
-      );
-  if (!sign) return rows;
-  return rows.map((row, at) => ({ ...row, cells: split(texts[at].replace(/^\||\|$/gu, ''), sign) }));
+  const texts = rows.map(({ cells }) => cells.join(' ').trim()),
+    sign = hasBars(texts) ? '|' : [...',;|'].find((one) => isSeparatedBy(texts, one));
+  if (sign) return rows.map((row, at) => ({ ...row, cells: split(texts[at].replace(/^\||\|$/gu, ''), sign) }));
+  // Some programs put every cell in quotation marks.
+  const all = rows.flatMap(({ cells }) => filled(cells)),
+    is_quoted = rows.some(isWide) && most(all, (cell) => unquoted(cell) !== cell);
+  return is_quoted ? rows.map((row) => ({ ...row, cells: row.cells.map(unquoted) })) : rows;
 }
 
 /** A sign between quotation marks belongs to its cell. @param {string} text @param {string} sign */
 const split = (text, sign) =>
-  text.split(new RegExp(`[${sign}](?=(?:[^"]*"[^"]*")*[^"]*$)`, 'u')).map((cell) =>
-    cell
-      .trim()
-      .replace(/^"(.*)"$/u, '$1')
-      .replace(/""/gu, '"'),
-  );
+  text
+    .split(new RegExp(`[${sign}](?=(?:[^"]*"[^"]*")*[^"]*$)`, 'u'))
+    .map((cell) => unquoted(cell.trim()).replace(/""/gu, '"'));
 
 /** @param {string[]} cells */
 const isHeadingRow = (cells) =>
@@ -85,8 +93,8 @@ function columnsOf(body, head) {
   }).filter(({ cells }) => cells.length > 0);
 }
 
-/** The options are in a column of text that is filled and hardly repeats itself. @param {Column[]} columns @param {number} height */
-function optionColumns(columns, height) {
+/** The options are in a column of text that hardly repeats itself. @param {Column[]} columns */
+function optionColumns(columns) {
   const texts = columns.filter(({ kind }) => kind === 'text'),
     variety = (/** @type {Column} */ { cells }) => new Set(cells.map(formOf)).size;
   const are_parts = texts.every(
@@ -96,7 +104,8 @@ function optionColumns(columns, height) {
   if (are_parts) return texts;
   const widest = Math.max(...texts.map(variety)),
     named = texts.find(
-      (column) => isOptionHeading(column.heading) && variety(column) >= Math.min(widest, height * 0.75),
+      (column) =>
+        isOptionHeading(column.heading) && variety(column) >= Math.min(widest, Math.max(3, column.cells.length * 0.75)),
     );
   return [named ?? texts.find((column) => variety(column) >= widest * 0.9) ?? texts[0]];
 }
@@ -104,25 +113,45 @@ function optionColumns(columns, height) {
 /** @param {Row[]} rows from the first that has several cells @returns {Row | undefined} */
 function headOf([first, ...others]) {
   const body = others.filter(isWide),
-    is_above_figures = columnsOf(body, first).some(
-      ({ kind, heading }) => kind !== 'text' && heading !== '' && !isFigure(heading) && !isLoneMark(heading),
+    above_figures = columnsOf(body, first).flatMap(({ kind, heading }) =>
+      kind === 'text' || heading === '' ? [] : heading,
     );
-  return (others[0] && isRule(others[0])) ||
-    isHeadingRow(first.cells) ||
-    (body.length > 1 && is_above_figures && !first.cells.some((cell) => /^\P{L}+$/u.test(cell) && isFigure(cell)))
-    ? first
-    : undefined;
+  const are_words =
+      body.length > 1 &&
+      above_figures.length > 0 &&
+      above_figures.every((cell) => !isFigure(cell) && !isLoneMark(cell)),
+    is_known = isHeadingRow(first.cells) || above_figures.some(isColumnHeading);
+  return are_words || is_known || (others[0] && isRule(others[0])) ? first : undefined;
+}
+
+/** A row such as "Total capital budget" is a total if it has no number and a figure that exceeds all above it. @param {Row} row @param {Row[]} rows */
+function isSum(row, rows) {
+  const [name = ''] = filled(row.cells).filter((cell) => !isLoneMark(cell));
+  if (isTotal(name)) return true;
+  if (!beginsAsTotal(name) || isLoneMark(filled(row.cells)[0])) return false;
+  const valueOf = (cell = '') => Number(westernDigits(cell).replace(/\D/gu, '')),
+    above = rows.slice(0, rows.indexOf(row)).filter(({ cells }) => !cells.some(isColumnHeading));
+  return (
+    above.length > 1 &&
+    row.cells.some((cell, index) => isFigure(cell) && above.every(({ cells }) => valueOf(cells[index]) < valueOf(cell)))
+  );
 }
 
 /** @param {Row[]} rows @param {string[]} included @returns {Line[]} */
 function tableLines(rows, included) {
-  const start = rows.findIndex(({ cells }) => filled(cells).length > 1 && !filled(cells)[0].endsWith(':')),
-    head = headOf(rows.slice(Math.max(0, start))),
-    isSum = (/** @type {Row} */ { cells }) => isTotal(filled(cells)[0]),
+  const top = rows.findIndex(({ cells }) => filled(cells).length > 1 && !filled(cells)[0].endsWith(':')),
+    // A row that groups the columns may stand above their headings.
+    has_two_heads =
+      rows.length > top + 2 && isWide(rows[top + 1]) && filled(rows[top + 1].cells).every(isColumnHeading),
+    start = Math.max(0, has_two_heads ? top + 1 : top),
+    head = headOf(rows.slice(start)),
     isHead = (/** @type {Row} */ { cells }) => String(cells) === String(head?.cells);
-  const body = rows.filter((row, at) => at >= start && isWide(row) && !isHead(row) && !isRule(row) && !isSum(row)),
+  const body = rows.filter(
+      (row, at) => at >= start && isWide(row) && !isHead(row) && !isRule(row) && !isSum(row, rows),
+    ),
     columns = columnsOf(body, head),
-    names = optionColumns(columns, body.length),
+    numbering = columns.find(({ kind }) => kind === 'numbering'),
+    names = optionColumns(columns),
     others = columns.filter((column) => !names.includes(column) && column.kind !== 'numbering');
   const nameOf = (/** @type {Column} */ { heading, cells }) => heading || `${cells.slice(0, 2).join(', ')}…`;
   /** @param {Row} row @param {Column[]} wanted */
@@ -130,8 +159,12 @@ function tableLines(rows, included) {
   const lines = rows.flatMap((row, at) => {
     const text = cellsIn(row, names).join(' ');
     if (isRule(row)) return [];
-    if (isSum(row)) return lineOf(row, at, { left: 'total' });
-    if (at < start || isHead(row) || text === '') return lineOf(row, at, { left: 'heading' });
+    if (isSum(row, rows)) return lineOf(row, at, { left: 'total' });
+    // A row without the number and the other cells that the options have names a section.
+    const is_section =
+      !isWide(row) && (text === '' || (numbering && !row.cells[numbering.index] && at < rows.length - 1));
+    if (at < start || isHead(row) || is_section) return lineOf(row, at, { left: 'heading' });
+    if (text === '') return lineOf(row, at, { left: 'remark' });
     const figures = cellsIn(
         row,
         others.filter(({ kind }) => kind === 'figures'),

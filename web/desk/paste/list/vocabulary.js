@@ -25,6 +25,7 @@ const LABELS = setOf('list_labels'),
   CONNECTORS = setOf('list_connectors'),
   ADDRESSEES = setOf('list_addressees'),
   NOTES = setOf('list_notes'),
+  REQUESTS = phrasesOf('list_requests'),
   COURTESIES = phrasesOf('list_courtesies');
 
 /** Whether a text has a word such as "objective", which numbers the members of a list. */
@@ -57,6 +58,9 @@ export function isTotal(text) {
   return TOTALS.has(formOf(name.replace(/ [A-Z]{3} ?$/u, ''))) && wordCount(figures.join('').trim()) <= 4;
 }
 
+/** "Total capital budget" may be a total or an option. @param {string} text */
+export const beginsAsTotal = (text) => TOTALS.has(formOf(text).split(' ')[0]);
+
 /** Whether a line stops at a word that cannot end a phrase, such as "and". @param {string} text */
 export const endsWithConnector = (text) => CONNECTORS.has(formOf(/\s(\p{L}+)$/u.exec(text)?.[1] ?? ''));
 
@@ -64,9 +68,10 @@ export const endsWithConnector = (text) => CONNECTORS.has(formOf(/\s(\p{L}+)$/u.
 export const isNote = (text) =>
   NOTES.has(formOf(/^(.{1,20}?)(?:\s?:| \p{Nd}+(?: \S+ \p{Nd}+)?$)/u.exec(text)?.[1] ?? ''));
 
-/** A greeting or thanks: "Good morning all", but not "Thank you cards". @param {string} text */
+/** A greeting, thanks or a request: "Good morning all" and "Please vote today", but not "Thank you cards". @param {string} text */
 export function isCourtesy(text) {
   const form = `${formOf(text.split(/[,،!.]/u)[0])} `;
+  if (REQUESTS.some((phrase) => form.startsWith(`${phrase} `))) return true;
   return COURTESIES.some((phrase) => {
     const [next] = form.slice(phrase.length + 1).split(' ');
     return form.startsWith(`${phrase} `) && (next === '' || ADDRESSEES.has(next));

@@ -1,17 +1,17 @@
 // Joins the lines that a PDF file or an email wrapped. A list without marks needs strong evidence, because each of its lines is
 // more likely an option. Pure.
 
-import { endsSentence, endsWithColon, introduces, startsLowercase } from './line.js';
+import { endsSentence, endsWithColon, introduces, isTitle, startsLowercase } from './line.js';
 import { mentionsOther } from '../agenda_marks.js';
-import { endsWithConnector, isCourtesy, isNote, isTotal, wordCount } from './vocabulary.js';
+import { endsWithConnector, isCourtesy, isNote, isTotal, mentionsList, wordCount } from './vocabulary.js';
 
 /** @typedef {import('./line.js').Line} Line */
 
 /** A longer line is a paragraph that nothing wrapped. */
 const WIDTH_MAX = 160;
-/** The narrowest columns in which a wrapped line is recognised, with and without marks. */
-const MARKED_WIDTH_MIN = 28,
-  PLAIN_WIDTH_MIN = 40;
+/** The narrowest column in which a wrapped line is recognised. Between two marks, which show where options begin, it may be narrower. */
+const WIDTH_MIN = 40,
+  MARKED_WIDTH_MIN = 18;
 
 /** @param {string} text */
 const isFinished = (text) => endsSentence(text) || introduces(text) || /[;؛]$/u.test(text);
@@ -45,15 +45,27 @@ function continuationsAmongMarks(lines) {
   const followsFull = fullness(lines, MARKED_WIDTH_MIN),
     first = lines.findIndex(({ mark }) => mark),
     last = lines.map(({ mark }) => !!mark).lastIndexOf(true);
+  const is_double_spaced = lines.slice(first + 1).every((line) => line.follows_blank);
+  /** Whether a line could be the title of the bullets below it. @param {number} at */
+  const opensGroup = (at) =>
+    !lines[at].mark && isTitle(lines[at].text) && !!lines[at + 1]?.mark && (lines[at + 1].mark?.value ?? 1) === 1;
+  const has_first_title =
+      first > 0 && opensGroup(first - 1) && !introduces(lines[first - 1].text) && !mentionsList(lines[first - 1].text),
+    has_titles = has_first_title || lines.some((_, at) => at > first && opensGroup(at) && !followsFull(at));
   const joins = lines.map((line, at) => {
     const before = lines[at - 1];
     if (!mayContinue(line, before)) return false;
     if (startsLowercase(line.text) && followsFull(at)) return !line.follows_blank || !isFinished(before.text);
     if (isFinished(before.text)) return false;
-    if (breaksOff(before.text) && wordCount(before.text) > 2) return true;
-    if (startsLowercase(line.text) && wordCount(before.text) > 2 && at < last) return true;
+    if (
+      wordCount(before.text) > 2 &&
+      (breaksOff(before.text) || (startsLowercase(line.text) && before.mark && at < last))
+    )
+      return true;
+    if (line.follows_blank && !is_double_spaced) return false;
+    if (before.text.length < WIDTH_MIN && (at < first || /^\p{Lu}/u.test(line.text))) return false;
     const is_heading = endsWithColon(line.text) && wordCount(line.text) <= 4 && at > first;
-    return followsFull(at) && !line.follows_blank && !is_heading;
+    return followsFull(at) && !is_heading && !(has_titles && opensGroup(at));
   });
   // After the last mark, a line may also be an option that lacks its number.
   const next = lines[last + 1],
@@ -67,7 +79,7 @@ function continuationsAmongMarks(lines) {
 
 /** @param {Line[]} lines @returns {boolean[]} for each line, whether it continues the one before */
 function continuationsWithoutMarks(lines) {
-  const followsFull = fullness(lines, PLAIN_WIDTH_MIN);
+  const followsFull = fullness(lines, WIDTH_MIN);
   const possible = lines.map(
     (line, at) =>
       mayContinue(line, lines[at - 1]) && !line.follows_blank && !isFinished(lines[at - 1].text) && followsFull(at),
