@@ -77,9 +77,7 @@ function FlipChartDialog({ item, session, onClosed }) {
       />
       <Status text={ideas.length > 0 && t('ideas', { n: ideas.length })} />
       {list.is_changed && <ListOptions options={ideas.map((idea) => ({ text: idea, detail: '' }))} />}
-      <div>
-        <ListChoices list={list} choices={choices} onChange={(part) => setChoices({ ...choices, ...part })} />
-      </div>
+      <ListChoices list={list} choices={choices} onChange={(part) => setChoices({ ...choices, ...part })} />
     </ConfirmDialog>
   );
 }

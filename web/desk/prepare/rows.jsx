@@ -104,6 +104,13 @@ function PasteNotes({ draft, paste }) {
           <bdi>{text}</bdi>: {t('left_extra')}
         </p>
       ))}
+      {paste.read?.options
+        .filter(({ detail }) => detail)
+        .map(({ text, detail }, at) => (
+          <p key={at}>
+            <span class="soft">{t('list_details', { option: text })}</span> <bdi>{detail}</bdi>
+          </p>
+        ))}
       {paste.read && <ListChoices list={paste.read} choices={paste} onChange={read} />}
       {ambiguous && <p>{question}</p>}
       {ambiguous && (

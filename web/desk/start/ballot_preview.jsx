@@ -31,13 +31,11 @@ export function BallotPreview({ vote, list, typed, onChange, children }) {
         <Chip text={typeof vote.title !== 'string' && t('start_example')} />
       </p>
       <ListOptions options={list.options} />
-      <div>
-        <ListChoices
-          list={list}
-          choices={typed.choices}
-          onChange={(part) => onChange({ choices: { ...typed.choices, ...part } })}
-        />
-      </div>
+      <ListChoices
+        list={list}
+        choices={typed.choices}
+        onChange={(part) => onChange({ choices: { ...typed.choices, ...part } })}
+      />
       {typeof seats === 'number' && list.options.length > 1 && (
         <div class="start-seats">
           <TextField

@@ -21,6 +21,22 @@ for (const { name, text, options, skipped } of SAMPLES)
     }
   });
 
+test('no mixture of lines loses its words without listing them', () => {
+  // Chats lose their senders on purpose, and a table's columns are listed by name.
+  const pool = SAMPLES.flatMap(({ text }) => (/\t|\||\[|,"|\p{Script=Arabic}/u.test(text) ? [] : text.split('\n')));
+  let seed = 11;
+  const below = (/** @type {number} */ most) => (seed = (seed * 48271) % 0x7fffffff) % most;
+  for (let round = 0; round < 500; round++) {
+    const lines = Array.from({ length: 1 + below(9) }, () => pool[below(pool.length)]),
+      { options, skipped } = readList(lines.join('\n'), { sub_points: round % 2 === 0 }),
+      shown = JSON.stringify([options, skipped]);
+    for (const line of lines) {
+      const [word = ''] = /\b[a-z]{3,}(?=\W*$)/u.exec(line) ?? [];
+      assert.ok(shown.includes(word), `"${word}" of ${JSON.stringify(lines)}`);
+    }
+  }
+});
+
 test('the sub-points can be the options, and a point without any stays one', () => {
   const text = '1. Quality\n- Laboratory\n- Standards\n2. Exports';
   assert.deepEqual(optionsOf(text, { sub_points: true }), ['Laboratory', 'Standards', 'Exports']);

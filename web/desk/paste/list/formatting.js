@@ -5,7 +5,7 @@ import { westernDigits } from '../../../shared/numbers.js';
 /** @typedef {import('./line.js').Line} Line */
 
 /** A sign inside a word, or beside a space, is no emphasis: 2*3*4, file_name. */
-const EMPHASIS = /(?<![\p{L}\p{N}*_])(\*{1,3}|_{1,3}|`)(?![\s*_`])(.+?)(?<![\s*_])\1(?![\p{L}\p{N}*_])/gu;
+const EMPHASIS = /(?<![\p{L}\p{N}*_])(\*{1,3}|_{1,3}|`)(?![\s*_`])(.{1,500}?)(?<![\s*_])\1(?![\p{L}\p{N}*_])/gu;
 const LINK = /\[([^[\]]+)\]\((?:https?:|[/#.])[^\s)]*\)/gu;
 const HEADING = /^(#{1,6}) +(?=\S)(.*?)(?:\s#+)?$/u;
 /** The shaped letters of Arabic, and Latin ligatures. */

@@ -14,9 +14,13 @@ export function ListOptions({ options }) {
   return (
     <ol class="list-options" data-part="list-options">
       {options.map(({ text, detail, is_repeat }, at) => (
-        <li key={at} dir="auto">
-          <span data-part="option-text">{text}</span> <Chip class="chip-kept" text={is_repeat && t('list_repeat')} />
-          {detail && <p class="small soft">{detail}</p>}
+        <li key={at}>
+          <bdi>{text}</bdi> <Chip class="chip-kept" text={is_repeat && t('list_repeat')} />
+          {detail && (
+            <p class="small soft">
+              <bdi>{detail}</bdi>
+            </p>
+          )}
         </li>
       ))}
     </ol>
@@ -31,7 +35,7 @@ export function ListChoices({ list, choices, onChange }) {
   const toggle = (text) =>
     onChange({ included: included.includes(text) ? included.filter((other) => other !== text) : [...included, text] });
   return (
-    <>
+    <div class="list-choices">
       {list.skipped.length > 0 && (
         <ul class="list-skipped small" data-part="list-skipped" aria-label={t('list_skipped')}>
           {list.skipped.map(({ text, reason, is_included }, at) => (
@@ -65,6 +69,6 @@ export function ListChoices({ list, choices, onChange }) {
           onChange={(on) => onChange({ plain: on })}
         />
       )}
-    </>
+    </div>
   );
 }

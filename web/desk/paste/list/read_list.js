@@ -160,14 +160,16 @@ function questionAmong(entries) {
   return headings.find(({ text }) => isQuestion(text)) ?? titles.find(({ text }) => !introduces(text)) ?? titles[0];
 }
 
-/** @param {Entry[]} entries @param {boolean} keeps_repeats @returns {Entry[]} */
+/** A repeat that has details stays, so that they are not lost. @param {Entry[]} entries @param {boolean} keeps_repeats @returns {Entry[]} */
 function withRepeats(entries, keeps_repeats) {
   // Real budgets have projects of one name with different costs.
   const wanted = entries.filter(({ left }) => !left),
     firsts = firstEquals(wanted.map(({ text, cost, amount }) => `${text} ${cost ?? amount ?? ''}`)),
     repeats = new Set(wanted.filter((_, at) => firsts[at] !== at));
   return entries.map((entry) =>
-    repeats.has(entry) ? { ...entry, is_repeat: true, ...(!keeps_repeats && { left: 'twin' }) } : entry,
+    repeats.has(entry)
+      ? { ...entry, is_repeat: true, ...(!keeps_repeats && !entry.detail && { left: 'twin' }) }
+      : entry,
   );
 }
 
