@@ -64,6 +64,11 @@ test('an included duplicate is still pointed out', () => {
   );
 });
 
+test('a duplicate with details of its own stays, and is pointed out', () => {
+  const { options } = readList('1. Skills\n2. Fair\n3. Skills\n- Visits');
+  assert.deepEqual(options[2], { text: 'Skills', detail: 'Visits', is_repeat: true });
+});
+
 test('an included column becomes the details, and a column of costs is not left out of a budget', () => {
   const text = 'No\tProject\tLead\tCost\n1\tLab\tCouncil\t5,000\n2\tFair\tChamber\t700\n\tTotal\t\t5,700';
   assert.deepEqual(optionsOf(text, { included: ['Lead'] }), ['Lab :: Council', 'Fair :: Chamber']);

@@ -12,13 +12,13 @@ import { Chip } from '../../components/text.jsx';
 export function ListOptions({ options }) {
   const { t } = useI18n();
   return (
-    <ol class="list-options" data-part="list-options">
+    <ol class="list-options" data-part="list-options" dir="auto">
       {options.map(({ text, detail, is_repeat }, at) => (
         <li key={at}>
-          <bdi>{text}</bdi> <Chip class="chip-kept" text={is_repeat && t('list_repeat')} />
+          <span>{text}</span> <Chip class="chip-kept" text={is_repeat && t('list_repeat')} />
           {detail && (
             <p class="small soft">
-              <bdi>{detail}</bdi>
+              <span>{detail}</span>
             </p>
           )}
         </li>
