@@ -31,7 +31,8 @@ test('no mixture of lines loses its words without listing them', () => {
       { options, skipped } = readList(lines.join('\n'), { sub_points: round % 2 === 0 }),
       shown = JSON.stringify([options, skipped]);
     for (const line of lines) {
-      const [word = ''] = /\b[a-z]{3,}(?=\W*$)/u.exec(line) ?? [];
+      // A last "and" is removed on purpose.
+      const [word = ''] = /\b(?!and\b)[a-z]{3,}(?=\W*$)/u.exec(line) ?? [];
       assert.ok(shown.includes(word), `"${word}" of ${JSON.stringify(lines)}`);
     }
   }

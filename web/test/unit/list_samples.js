@@ -580,6 +580,21 @@ Packing line, small
 Cold store
 !column Cost
 
+== a plain list whose short and long lines alternate
+Roads
+Build a shared laboratory for leather
+Schools
+Open a night clinic in the old town
+Parks
+Train young people in the trades
+=>
+Roads
+Build a shared laboratory for leather
+Schools
+Open a night clinic in the old town
+Parks
+Train young people in the trades
+
 == a plain list with long, short and lowercase lines
 Build a shared testing laboratory for the leather sector
 night bus

@@ -60,7 +60,9 @@ function titlesOfPairs(lines) {
     const ratio = text.length / titles[at].text.length;
     if (is_apart) return false;
     if (endsSentence(text)) return ratio > 1 && wordCount(text) > 3;
-    return wordCount(text) >= 5 && ratio >= (are_signalled || text.length >= 55 ? 1.5 : 2.5);
+    if (are_signalled) return wordCount(text) >= 5 && ratio >= 1.5;
+    // Short and long options may alternate by chance, but hardly four times.
+    return ratio >= 2.5 && wordCount(text) >= (titles.length > 3 ? 5 : 12);
   }
   const is_complete = lines.length % 2 === 0 || endsSentence(lines[lines.length - 1].text);
   const are_pairs = is_complete && titles.every(({ text }) => isTitle(text)) && descriptions.every(describes);
