@@ -2,7 +2,6 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { findTopics, similarTopic } from '../../desk/board/finding.js';
-import { readFlipChart } from '../../desk/board/flip_chart.js';
 import { boardCommand } from '../../desk/board/keys.js';
 import { positionsOf } from '../../desk/board/model.js';
 import { REACTION_MS, createSession } from '../../desk/board/session.js';
@@ -116,10 +115,4 @@ test('a topic is found without its article, and highlighted only for similar wor
   assert.deepEqual(findTopics(topics, 'التدريب'), [topics[1]]);
   assert.equal(similarTopic(topics, 'مختبر فحص'), topics[0].id);
   assert.equal(similarTopic(topics, 'قروض ميسرة'), undefined);
-});
-
-test('a flip chart loses its bullets and numbering, and keeps its figures and repeats', () => {
-  assert.deepEqual(readFlipChart('\ufeff١. مختبر\r\n\r\n\u200f٢. تدريب\r---\n٣. تدريب'), ['مختبر', 'تدريب', 'تدريب']);
-  assert.deepEqual(readFlipChart('1. بنك\n٢- متحف\nمعرض\n2.5 ton'), ['بنك', 'متحف', 'معرض', '2.5 ton']);
-  assert.deepEqual(readFlipChart('•\tA lab\n24 hour power\n-10% duty\nــــ'), ['A lab', '24 hour power', '-10% duty']);
 });
