@@ -133,6 +133,13 @@ inEachEngine(
       );
     });
 
+    test('a chart of several pages has each option once', async (t) => {
+      const options = Array.from({ length: 25 }, (_, at) => ({ id: `o${at}`, text: `Project ${at}.` })),
+        desk = await openResults(t, await closedVote(t, { ...CHOICE, options, decides: true }, CHOICES), 'en'),
+        names = String(await saves(desk, 'svg')).match(/Project \d+\.(?=\u202c?<)/g);
+      assert.deepEqual(names.sort(), options.map(({ text }) => text).sort());
+    });
+
     test('each slice of a donut lies under its percentage, without a dash offset', async (t) => {
       const desk = await openResults(
           t,

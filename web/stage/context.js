@@ -8,6 +8,7 @@ import { useContext, useLayoutEffect } from 'preact/hooks';
  * @property {import('../shared/i18n.js').I18n} i18n
  * @property {string} code the workshop's six digits
  * @property {boolean} [is_watcher] it was opened by a watch link
+ * @property {boolean} [stacks_pages] all pages go into one image, so none repeats the rows of another
  * @property {import('./pager.js').Pager} pager
  * @property {() => void} pagesChanged renders again if the pager differs from what is displayed
  * @property {import('./charts/text_layout.js').Measure} measure a new function whenever a font has loaded

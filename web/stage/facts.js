@@ -60,26 +60,33 @@ export const needsOptionNumbers = ({ tally }, { items }) =>
   !!tally?.channels ||
   Object.values(items).some(({ rounds }) => rounds?.some(({ channels, paper }) => channels || paper));
 
+/** A fraction takes the plural form of "other". @param {import('../shared/i18n.js').I18n} i18n @param {import('../shared/wire.js').Wire} value */
+function countOf(i18n, value) {
+  const { n, d } = rational(value);
+  return d === 1n ? Number(n) : i18n.number(value);
+}
+
 /** Names what the percentages are percentages of, or what was counted. @param {import('../shared/i18n.js').I18n} i18n @param {Item} item @param {Result} result */
 export function baseText(i18n, item, { base, turnout }) {
   if (turnout.counted === 0) return i18n.t('no_result');
   if (!item.form?.shares) return i18n.t('from_ballots', { n: turnout.counted });
-  const { n, d } = rational(base.value);
-  // Weighted counting has sums of weights below the bars, not heads; one that is a fraction takes the plural form of "other".
+  // Weighted counting has sums of weights below the bars, not heads.
   const key =
     item.form.unit === 'points' ? 'of_dots' : compare(base.value, turnout.counted) === 0 ? 'of_ballots' : 'base_weight';
-  return i18n.t(key, { n: d === 1n ? Number(n) : i18n.number(base.value) });
+  return i18n.t(key, { n: countOf(i18n, base.value) });
 }
 
 /**
  * Says what a chart's figures are, where they could be taken for the votes that the turnout counts.
- * @param {import('./pictures/told.js').Told} told @param {number} ballots @returns {string} empty if that goes without saying
+ * @param {import('./pictures/told.js').Told} told @param {number} ballots
+ * @param {boolean} has_point_shares points are shown with their percentages @returns {string} empty if that goes without saying
  */
-export function figuresText({ i18n, item, result, chart, counted, final }, ballots) {
+export function figuresText({ i18n, item, result, chart, counted, final }, ballots, has_point_shares) {
   if (counted === 0 || chart.hides_shares) return '';
   const has_points = chart.unit === 'points';
   // Bars name every other unit in their legend, and columns have none.
   if (chart.base === undefined) return has_points || item.chart === 'columns' ? unitText(i18n, chart) : '';
+  if (has_points && !has_point_shares) return i18n.t('points_n', { n: countOf(i18n, chart.base) });
   const differs = compare(chart.base, ballots) !== 0 && (final || compare(chart.base, counted) !== 0);
   return has_points || differs ? baseText(i18n, item, result) : '';
 }

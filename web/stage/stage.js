@@ -7,6 +7,7 @@
 //   #wall[data-status]      waiting | open | closed, of the round on the wall; [data-round], [data-item], [data-frozen]
 //   [data-option="ID"]      a row: on hidden the option as on the paper, on results and closed with data-count (as on the wire) and
 //                           data-lead; on groups a table row whose cells have data-group and data-count
+//   [data-repeated="ID"]    an adopted or leading option that a page of a long chart repeats
 //   .chart[data-chart]      the kind of chart. Its rows stay in one order in the document; data-position is their place on screen
 //   .envelope, .card[data-pile]   ideas: one for each ballot until they are opened, then one for each stack; a pile has several texts
 //   [data-category="ID"]    the cards of one category; [data-question="ID"] an audience question; img.deck-page a page of a deck
@@ -18,14 +19,14 @@
 //   .results[data-face]     picture | table | working | explained; the table twin's rows have data-row
 //   .tag-status[data-status] says in words whether the vote is open or final; .verdict[data-tone] what was decided
 //   .clock[data-phase]      calm | near | over
-//   [data-fact]             turnout | quorum | abstained | invalid | check, on closed
+//   [data-fact]             turnout | quorum | abstained | invalid | check, on closed; rules, on results
 //   .corner, .qr-card       the join corner; the QR picture over a view
 //   [data-mark]             link | saving: small marks, [hidden] while all is well
 //   #status                 the one polite status region
 
 import { h, render } from 'preact';
 
-import { words } from '#words/core+result+swot+pages+phone/scores+phone/writing+sheet+notices+pictures+wall+costs+plan+loose_ends+reasons+stage';
+import { words } from '#words/core+result+swot+pages+phone/code+phone/scores+phone/writing+sheet+notices+pictures+wall+costs+plan+loose_ends+reasons+stage';
 import { createCatalogueLoader } from '../shared/catalogue_loader.js';
 import { setText } from '../shared/dom.js';
 import { afterNextFrame } from '../shared/frames.js';
@@ -145,7 +146,7 @@ let context = { ...projector },
 
 /** Another context renders every component again, so it changes only when all of them may look different. */
 function contextNow() {
-  const key = `${i18n.lang}/${i18n.digits}/${projector.still}`;
+  const key = `${i18n.lang}/${i18n.digits}/${projector.still}/${projector.stacks_pages}`;
   if (key !== context_key || context.measure !== projector.measure) context = { ...projector };
   context_key = key;
   return context;
@@ -301,6 +302,7 @@ function followConsole() {
     if (source !== window.parent || origin !== location.origin || !reply) return;
     const turnTo = (/** @type {number} */ page) =>
       follow({ ...data, workshop: { ...data.workshop, stage: { ...data.workshop.stage, page } } });
+    projector.stacks_pages = true;
     reply.postMessage(await chartImage(projector, turnTo).catch(() => null));
   });
 }

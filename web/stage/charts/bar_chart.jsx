@@ -5,6 +5,7 @@ import { toNumber } from '../../shared/numbers.js';
 import { useProjector } from '../context.js';
 import { memo } from '../memo.js';
 import { Chart, Glide, Grow, Invitation, Text } from './chart.jsx';
+import { leadersOf } from './leaders.js';
 import { Legend, layoutLegend } from './legend.jsx';
 import { fillOf, lengthOf, majorityOf } from './options.js';
 import { PagedRows, rowsOf } from './rows.jsx';
@@ -17,7 +18,7 @@ import { ValueLabel, layoutParts, noteParts, outcomeParts, scoreParts } from './
 
 export const LABEL_GAP = 18;
 export const THRESHOLD_HEIGHT = 42;
-const STUB = 5; // what is left of a bar of zero
+const STUB = 5; // the shortest bar of a value other than zero
 
 export const Bar = memo(
   /**
@@ -29,7 +30,7 @@ export const Bar = memo(
     return (
       <g transform={length < 0 ? 'scale(-1 1)' : undefined}>
         <svg y={y - thickness / 2} width={most + STUB} height={thickness}>
-          <Grow x={Math.max(STUB, Math.abs(length))}>
+          <Grow x={length === 0 ? 0 : Math.max(STUB, Math.abs(length))}>
             <rect class={name} x={-most - 20} width={most + 20} height={thickness} rx={radius} style={{ fill }} />
           </Grow>
         </svg>
@@ -135,6 +136,7 @@ export function BarChart({ told, before, box, numbered, top }) {
           rows={rowsOf(told, numbered, code)}
           box={{ width: box.width, height: box.height - y }}
           final={told.final}
+          leaders={leadersOf(told)}
           reserve={(size) => Math.max(...all.map(({ parts }) => widthOf(parts, size)))}
           behind={(track) => {
             const { threshold } = scaleOf(track),

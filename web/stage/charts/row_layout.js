@@ -18,7 +18,9 @@ export const linesOf = (text, { size, label_width, lines_max }, measure) =>
   wrap(text, label_width, (line) => measure(line, size, WEIGHT.bold), lines_max);
 
 /** @param {number} lines @param {number} size */
-const heightOf = (lines, size) => (lines * LINE_HEIGHT + PADDING) * size;
+export const heightOf = (lines, size) => (lines * LINE_HEIGHT + PADDING) * size;
+/** How many lines a row of this height holds; at least one. @param {number} height @param {number} size */
+export const linesWithin = (height, size) => Math.max(1, Math.floor((height / size - PADDING) / LINE_HEIGHT));
 const sum = (/** @type {number[]} */ values) => values.reduce((total, value) => total + value, 0);
 
 /**
@@ -34,7 +36,7 @@ const sum = (/** @type {number[]} */ values) => values.reduce((total, value) => 
 export function fitRows(labels, { height, widths, size_max = Infinity, full_pages = false }, measure) {
   const candidates = SIZES.filter((size) => size <= size_max).flatMap((size) => {
     const widest = Math.max(0, ...labels.map((text) => measure(text, size, WEIGHT.bold))),
-      lines_max = Math.max(1, Math.floor((height / size - PADDING) / LINE_HEIGHT));
+      lines_max = linesWithin(height, size);
     return widths(size).map((width, rank) => {
       const fit = { size, label_width: Math.max(3 * size, Math.min(widest, width)), lines_max },
         lines = labels.map((text) => linesOf(text, fit, measure).length);

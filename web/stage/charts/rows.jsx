@@ -6,8 +6,9 @@ import { usePage, useProjector } from '../context.js';
 import { memo } from '../memo.js';
 import { pagesOf } from '../scale.js';
 import { Glide, Text, useLayout } from './chart.jsx';
+import { CAPTION_HEIGHT, finalPages, livePages } from './leaders.js';
 import { outcomeOf, revealDelay, valueOf } from './options.js';
-import { DIVIDER_HEIGHT, fitRows, linesOf, placeRows } from './row_layout.js';
+import { DIVIDER_HEIGHT, LABEL_SIZE_MIN, fitRows, linesOf, placeRows } from './row_layout.js';
 import { WEIGHT } from './text_layout.js';
 
 /** @typedef {import('./chart.jsx').Box} Box */
@@ -22,6 +23,7 @@ import { WEIGHT } from './text_layout.js';
  * @property {number} [rank]
  * @property {{text: string, colour?: string}} [badge] a ballot number, or the option's colour in a key
  * @property {string} [picture] a URL
+ * @property {{lines_max: number}} [repeated] it is a leader that is shown outside its place in the list
  */
 /** @typedef {{x: number, width: number, size: number, top: number, bottom: number}} Track the area beside the labels */
 /** @typedef {{id: string, y: number, thickness: number, delay_ms: number}} Slot a row's place; `thickness`: of its bar */
@@ -55,9 +57,10 @@ export function rowsOf(told, numbered, code) {
 
 /**
  * @param {Row[]} rows @param {Box} box
- * @param {{reserve?: (size: number) => number, is_list?: boolean, full_pages?: boolean}} needs `reserve`: the width of the values; `is_list`: no bars
+ * @param {{reserve?: (size: number) => number, is_list?: boolean, full_pages?: boolean, has_leaders?: boolean}} needs
+ *   `reserve`: the width of the values; `is_list`: no bars; `has_leaders`: several pages get the smallest type, to leave room for them
  */
-export function useRowFit(rows, box, { reserve = () => 0, is_list = false, full_pages }) {
+export function useRowFit(rows, box, { reserve = () => 0, is_list = false, full_pages, has_leaders = false }) {
   const { measure } = useProjector();
   const indent = indentOf(rows),
     labels = rows.map(({ label }) => label.text),
@@ -76,10 +79,12 @@ export function useRowFit(rows, box, { reserve = () => 0, is_list = false, full_
     size_max: is_list ? 44 : undefined,
     full_pages,
   };
-  const fit = useLayout([labels, box, indent, dividers, is_list, reserved(32), reserved(44)], () =>
-    fitRows(labels, space, measure),
-  );
-  return { ...fit, indent };
+  const fit = useLayout([labels, box, indent, dividers, is_list, has_leaders, reserved(32), reserved(44)], () => {
+    const largest = fitRows(labels, space, measure),
+      repeats_leaders = has_leaders && largest.per_page < labels.length;
+    return repeats_leaders ? fitRows(labels, { ...space, size_max: LABEL_SIZE_MIN }, measure) : largest;
+  });
+  return { ...fit, indent, height: space.height };
 }
 
 const RowLabel = memo(
@@ -136,16 +141,19 @@ export function Picture({ url, x, y, width, height }) {
 
 /** One page of rows. @param {RowsProps & {fit: ReturnType<typeof useRowFit>}} props */
 export function Rows({ rows, box, final, fit, behind, children }) {
-  const { measure } = useProjector();
+  const { i18n, measure } = useProjector();
   const { size } = fit,
+    caption = !final && rows[0].repeated ? CAPTION_HEIGHT : 0,
     changes = rows.map(({ outcome }, at) => at > 0 && outcome !== rows[at - 1].outcome),
     is_grouped = changes.filter(Boolean).length < new Set(rows.map(({ outcome }) => outcome)).size,
-    lines = rows.map(({ label }) => linesOf(label.text, fit, measure)),
-    shapes = lines.map(({ length }, at) => ({ lines: length, divided: final && is_grouped && changes[at] })),
-    places = placeRows(shapes, size, box.height);
+    isDivided = (/** @type {number} */ at) =>
+      final ? is_grouped && changes[at] : !!rows[at - 1]?.repeated && !rows[at].repeated,
+    lines = rows.map(({ label, repeated }) => linesOf(label.text, { ...fit, ...repeated }, measure)),
+    shapes = lines.map(({ length }, at) => ({ lines: length, divided: isDivided(at) })),
+    places = placeRows(shapes, size, box.height - caption).map((place) => ({ ...place, y: place.y + caption }));
   const x = (fit.indent + AXIS_GAP) * size + fit.label_width,
     top = places[0].y - places[0].height / 2,
-    track = { x, width: box.width - x, size, top, bottom: box.height - top },
+    track = { x, width: box.width - x, size, top, bottom: box.height + caption - top },
     thickness = Math.min(size * 1.45, ...places.map(({ height }) => height * 0.72)),
     slots = rows.map(({ id }, at) => ({
       id,
@@ -154,22 +162,28 @@ export function Rows({ rows, box, final, fit, behind, children }) {
       delay_ms: revealDelay(final, at, rows.length),
     }));
   // A node that moves in the document loses its transition, so the document's order never changes.
-  const stable = rows.map((row, at) => ({ row, at })).sort((a, b) => (a.row.id < b.row.id ? -1 : 1));
+  const stable = rows
+    .map((row, at) => ({ row, at, key: row.repeated && !final ? `leader ${row.id}` : row.id }))
+    .sort((a, b) => (a.key < b.key ? -1 : 1));
   return (
     <g class="rows">
       <g transform={`translate(${x} 0)`}>{behind?.(track, slots)}</g>
+      {caption > 0 && (
+        <Text class="leading soft" lines={[i18n.t('leading')]} y={top - caption / 2} size={28} weight={WEIGHT.bold} />
+      )}
       <g>
         {places.map(({ y, height }, at) => {
           const line = y - (height + DIVIDER_HEIGHT) / 2;
           return shapes[at].divided && <line key={at} class="divider appear" x2={box.width} y1={line} y2={line} />;
         })}
       </g>
-      {stable.map(({ row, at }) => (
-        <Glide key={row.id} y={places[at].y}>
+      {stable.map(({ row, at, key }) => (
+        <Glide key={key} y={places[at].y}>
           <g
             class="row appear"
             style={{ '--delay': `${slots[at].delay_ms}ms` }}
-            data-option={row.id}
+            data-option={row.repeated ? undefined : row.id}
+            data-repeated={row.repeated && row.id}
             data-count={row.count}
             data-position={at + 1}
             data-outcome={row.outcome}
@@ -184,10 +198,18 @@ export function Rows({ rows, box, final, fit, behind, children }) {
   );
 }
 
-/** Rows on as many pages as they need. @param {RowsProps & Parameters<typeof useRowFit>[2]} props */
-export function PagedRows({ rows, reserve, is_list, ...rest }) {
-  const fit = useRowFit(rows, rest.box, { reserve, is_list }),
-    pages = pagesOf(rows, fit.per_page),
+/**
+ * Rows on as many pages as they need.
+ * @param {RowsProps & Parameters<typeof useRowFit>[2] & {leaders?: string[]}} props `leaders` are in view on every page
+ */
+export function PagedRows({ rows, leaders, reserve, is_list, ...rest }) {
+  const { measure, stacks_pages } = useProjector();
+  const has_leaders = !!leaders && !stacks_pages,
+    fit = useRowFit(rows, rest.box, { reserve, is_list, has_leaders }),
+    space = { ...fit, lineCount: (/** @type {Row} */ { label }) => linesOf(label.text, fit, measure).length },
+    with_leaders =
+      has_leaders && fit.per_page < rows.length && (rest.final ? finalPages : livePages)(rows, leaders, space),
+    pages = with_leaders || pagesOf(rows, fit.per_page),
     page = usePage(pages.length);
-  return rows.length > 0 ? <Rows key={page} rows={pages[page]} fit={fit} {...rest} /> : null;
+  return rows.length > 0 ? <Rows rows={pages[page]} fit={fit} {...rest} /> : null;
 }

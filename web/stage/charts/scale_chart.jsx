@@ -7,6 +7,7 @@ import { useProjector } from '../context.js';
 import { Bar, LABEL_GAP } from './bar_chart.jsx';
 import { Chart, Glide, Invitation, Text } from './chart.jsx';
 import { axisName, boxOf, concordOf } from './figures.js';
+import { leadersOf } from './leaders.js';
 import { Legend, layoutLegend } from './legend.jsx';
 import { fillOf, solidFillOf } from './options.js';
 import { PagedRows, rowsOf } from './rows.jsx';
@@ -67,6 +68,7 @@ function ScaleRows({ told, before, box, numbered, kind, legend: entries, column,
           rows={rowsOf(told, numbered, code)}
           box={{ width: box.width, height: box.height - y }}
           final={told.final}
+          leaders={leadersOf(told)}
           reserve={reserve}
           behind={(track) => {
             if (is_empty) return <Invitation told={told} box={{ width: track.width, height: box.height - y }} />;
@@ -88,11 +90,7 @@ function ScaleRows({ told, before, box, numbered, kind, legend: entries, column,
         >
           {(track, { id, thickness }) => (
             <>
-              {is_empty ? (
-                <Bar length={0} most={0} thickness={thickness} fill="var(--bar-muted)" />
-              ) : (
-                children({ id, width: widthOf(track), thickness, label_size: track.size })
-              )}
+              {!is_empty && children({ id, width: widthOf(track), thickness, label_size: track.size })}
               <ValueLabel parts={parts.get(id) ?? []} size={track.size} x={widthOf(track) + 2 * LABEL_GAP} />
             </>
           )}

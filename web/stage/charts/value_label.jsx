@@ -16,11 +16,15 @@ const NOTE_SIZE_MIN = 27;
 const COUNT_STEPS = 10;
 const COUNT_STEP_MS = 55;
 
-/** The number and, where it is a share, its percentage. @param {Told} told @param {string} id @param {boolean} [has_zero_share] @returns {Part[]} */
-export function scoreParts(told, id, has_zero_share = false) {
+/**
+ * The number and, where it is a share of the votes, its percentage.
+ * @param {Told} told @param {string} id @param {boolean} [is_compared] with another round, so that zero and points need theirs too
+ * @returns {Part[]}
+ */
+export function scoreParts(told, id, is_compared = false) {
   if (told.counted === 0) return [];
   const value = toNumber(valueOf(told, id) ?? 0),
-    share = (value !== 0 || has_zero_share) && told.share(id);
+    share = (is_compared || (value !== 0 && told.chart.unit !== 'points')) && told.share(id);
   return [{ kind: 'figure', text: told.figure(id), value: value || undefined }, ...noteParts(share ? [share] : [])];
 }
 

@@ -101,11 +101,11 @@ export function BallotView(props) {
   const { i18n } = useProjector();
   const { item, tally, status } = props.scene;
   if (!item) return null;
-  const standing =
-    status === 'closed'
-      ? closedText(i18n, props, item)
-      : (!item.rounds?.[item.round - 1]?.paper && pendingText(i18n, props.state, item, tally)) ||
-        ruleParts(i18n, item).join(' · ');
+  const pending = !item.rounds?.[item.round - 1]?.paper && pendingText(i18n, props.state, item, tally),
+    standing =
+      status === 'closed'
+        ? closedText(i18n, props, item)
+        : [...ruleParts(i18n, item), pending].filter(Boolean).join(' · ');
   return (
     <Voting {...props} standing={standing}>
       {!!item.options?.length && !isNumberQuestion(item) && (

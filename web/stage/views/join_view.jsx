@@ -77,7 +77,10 @@ function Address({ join, code }) {
         <div class="join-address">
           <p class="join-or">{i18n.t(join.local ? 'join_local_why' : 'join_type')}</p>
           <bdi class="join-host code">{join.host}</bdi>
-          <bdi class="join-code code">{code}</bdi>
+          <p class="join-labelled">
+            <span class="join-or">{i18n.t('code_label')}</span>
+            <bdi class="join-code code">{code}</bdi>
+          </p>
         </div>
       )}
     </section>

@@ -5,6 +5,7 @@ import { categoriesOf } from '../../shared/categories.js';
 import { isNumberQuestion } from '../../shared/histogram.js';
 import { purposeOf } from '../../shared/purpose.js';
 import { isWithheld } from '../../shared/result_status.js';
+import { ruleParts } from '../../shared/rules.js';
 import { isCards } from '../../shared/stacks.js';
 import { placesMoved } from '../charts/options.js';
 import { ResultChart } from '../charts/result_chart.jsx';
@@ -31,12 +32,14 @@ export function ResultsView({ scene, state, since }) {
     before = scene.before && tell({ item, tally: scene.before, final: true }, i18n),
     face = faceOf(state.stage, scene),
     has_histogram = isNumberQuestion(item) && face === 'picture' && tally.result.decision?.is !== 'withheld';
+  const rules = status === 'open' ? ruleParts(i18n, item).join(' · ') : '';
   const heading = (
     <Heading scene={scene} state={state} brief={has_histogram}>
+      {rules && <p data-fact="rules">{rules}</p>}
       {isWithheld(tally) && <p class="pending">{i18n.t('stays_hidden')}</p>}
     </Heading>
   );
-  const figures = figuresText(told, tally.ballots),
+  const figures = figuresText(told, tally.ballots, face === 'table' || (!!before && item.chart !== 'columns')),
     base = figures && <p class="base">{figures}</p>;
   const moves = item.previous && face === 'picture' && told.order.some((id) => placesMoved(told, id) !== null) && (
     <p data-fact="moves">{i18n.t('places_moved', { date: dateText(i18n, item.previous.date.slice(0, 7)) })}</p>

@@ -85,13 +85,14 @@ test('a projector keeps the language of its URL until one is chosen for the room
 });
 
 test('a live chart names its figures unless they are votes', () => {
-  const text = (unit, base, { counted = 8, final = false, chart } = {}) => {
+  const text = (unit, base, { counted = 8, final = false, chart, has_point_shares = false } = {}) => {
     const item = { chart, form: { unit, shares: base !== undefined } },
       result = { base: { value: base }, turnout: { counted } };
-    return figuresText({ i18n, item, result, chart: { unit, base }, counted, final }, 8);
+    return figuresText({ i18n, item, result, chart: { unit, base }, counted, final }, 8, has_point_shares);
   };
-  assert.equal(text('points', 38), 'of_dots 38');
-  assert.equal(text('points', 8), 'of_dots 8');
+  assert.equal(text('points', 38), 'points_n 38');
+  assert.equal(text('points', 8), 'points_n 8');
+  assert.equal(text('points', 8, { has_point_shares: true }), 'of_dots 8');
   assert.equal(text('points', 0, { counted: 0 }), '');
   assert.equal(text('points', undefined), 'points');
   assert.equal(text('net_votes', undefined, { chart: 'columns' }), 'net_votes');
