@@ -101,8 +101,9 @@ inEachEngine(
       for (const command of ['close', 'reveal']) await remote.act(command, { item: 'one' });
       await desk.sees('the card, with the common ground, needs no scrolling', () => {
         const main = document.querySelector('[data-centre="projector"] .now-main'),
-          isShown = (selector) => main.querySelector(selector)?.checkVisibility();
-        return main && main.scrollHeight <= main.clientHeight && isShown('.common-ground');
+          isShown = (selector) => main.querySelector(selector)?.checkVisibility(),
+          isWhole = (part) => part.scrollHeight <= part.clientHeight;
+        return main && isShown('.common-ground') && [main, main.querySelector('.now-body')].every(isWhole);
       });
       assert.match(await desk.page.raw.innerText('[data-part="slide-next"] p'), /^4 · /, 'a deck has one number');
       await desk.click('[data-act="details"]');

@@ -99,7 +99,7 @@ inEachEngine(
           'nothing scrolls',
           () =>
             !!document.querySelector('[data-act="face-table"]') &&
-            [...document.querySelectorAll('html, .now, .agenda-list, .room-tab')].every(
+            [...document.querySelectorAll('html, .now-centre, .agenda-list, .room-tab')].every(
               (part) => part.scrollHeight <= part.clientHeight && part.scrollWidth <= part.clientWidth,
             ),
         );

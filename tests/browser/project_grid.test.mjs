@@ -217,9 +217,9 @@ inEachEngine(
       await saves();
       await reads(cell('1-1', 'lead'), 'WWW');
       await desk.page.viewport(360, 740);
-      await desk.sees('the phone layout', () => getComputedStyle(document.querySelector('.now')).display === 'flex');
+      await desk.sees('the phone layout', () => document.querySelector('.panes').checkVisibility());
       const spill = await desk.page.eval(() =>
-        ['html', '.now', '.project-answer[data-answer="lead"] bdi'].filter((at) => {
+        ['html', '.now-centre', '.project-answer[data-answer="lead"] bdi'].filter((at) => {
           const { scrollWidth, clientWidth } = document.querySelector(at);
           return scrollWidth > clientWidth;
         }),

@@ -147,7 +147,9 @@ export function createCommands(desk, dialogs) {
         !isVoid(now, round)
       );
     };
-    if (answer.done && holds() && item.secrecy !== 'secret')
+    // Present has Reopen among the controls of its current item.
+    const has_button = desk.ui.mode === 'present' && currentItem(desk.state, desk.ui)?.id === id;
+    if (answer.done && holds() && item.secrecy !== 'secret' && !has_button)
       desk.notices.offer(
         isByTables(item) ? 'closed_now_tables' : 'closed_now',
         { title: desk.i18n.pick(item.title).text },

@@ -8,7 +8,7 @@
 //   [data-editing] the item that Prepare shows; [data-save] whether it is saved
 //   [data-entry]  on <body>: the log's entry that this page has come to
 //   [data-item]   ID of the item of an agenda entry; [data-item-now] on .now: the item in the middle
-//   [data-pane]   agenda, now, room
+//   [data-pane]   agenda (in Present, unless one vote is the whole agenda), now, room
 //   [data-act]    on what can be pressed: open, close (twice while a decision lacks a vote), cancel-close, leave-open, open-again, reveal, hide,
 //                 next, show, round, round-sure, previous, forward, return; show-item, show-groups, show-join, show-black, qr, freeze;
 //                 countdown, countdown-SECONDS, countdown-start, countdown-more, countdown-stop, then-warn, then-close;

@@ -113,9 +113,13 @@ export class Desk extends Person {
     await this.seesLanguage(lang);
   }
 
-  /** Brings an item to the middle of the desk; the room sees nothing of it. */
+  /** Brings an item to the middle of the desk; the room sees nothing of it. An agenda of one vote has no list. */
   async selects(item) {
-    await this.click(`[data-act="select"][data-item="${item}"]`);
+    const isReady = (wanted) =>
+      (!!document.querySelector(`[data-act="select"][data-item="${wanted}"]`) && 'listed') ||
+      !!document.querySelector(`[data-only-vote] [data-item-now="${wanted}"]`);
+    if ((await this.sees(`${item} is on the agenda`, isReady, item)) === 'listed')
+      await this.click(`[data-act="select"][data-item="${item}"]`);
     await this.sees(
       `the desk has ${item} in the middle`,
       (wanted) => !!document.querySelector(`[data-item-now="${wanted}"]`),
@@ -130,8 +134,7 @@ export class Desk extends Person {
   };
 
   /** Presses a button of the current item, or of a warning about it. */
-  presses = (act) =>
-    this.click(`:is([data-pane="now"], [data-warning]) [data-act="${act}"]:not([disabled], [aria-disabled="true"])`);
+  presses = (act) => this.click(`[data-pane="now"] [data-act="${act}"]:not([disabled], [aria-disabled="true"])`);
 
   async switchesTo(mode) {
     await this.click(`[data-act="mode-${mode}"]`);

@@ -1,6 +1,5 @@
 // Reminds the facilitator of an election that left seats unfilled.
 
-import { useState } from 'preact/hooks';
 import { itemsInOrder } from '../../shared/store.js';
 import { Banner } from '../components/banner.jsx';
 import { useDesk } from '../components/context.js';
@@ -15,9 +14,11 @@ function unfilledSeats(state, item) {
   return decision ? (item.params?.seats ?? 1) - (decision.options?.length ?? 0) : 0;
 }
 
+/** @param {Item} election */
+const keyOf = ({ id, check }) => `${id}/seats/${check}`;
+
 export function UnfilledSeats() {
   const { t, i18n, state, ui, commands, change } = useDesk(),
-    [dismissed, setDismissed] = useState(/** @type {(string | undefined)[]} */ ([])),
     current = ui.mode === 'present' ? currentItem(state, ui) : null;
   /** @param {Item} item */
   const isInHand = (item) =>
@@ -25,7 +26,7 @@ export function UnfilledSeats() {
       ? !item.revealed || isCarrying(state, ui)
       : current?.runoff_of?.item === item.id && current.status !== 'closed';
   const election = itemsInOrder(state).find(
-    (item) => unfilledSeats(state, item) > 0 && !isInHand(item) && !dismissed.includes(item.check),
+    (item) => unfilledSeats(state, item) > 0 && !isInHand(item) && !ui.passed.includes(keyOf(item)),
   );
   if (!election || ui.mode === 'prepare' || state.workshop?.archived || state.workshop?.self_paced) return null;
   const is_tied = tiedIn(state, election).length > 0;
@@ -43,7 +44,7 @@ export function UnfilledSeats() {
           label: t(is_tied ? 'act_settle_tie' : 'seats_return'),
           run: resume,
         },
-        { act: 'leave-seats', label: t('seats_leave'), run: () => setDismissed([...dismissed, election.check]) },
+        { act: 'leave-seats', label: t('seats_leave'), run: () => change({ passed: [...ui.passed, keyOf(election)] }) },
       ]}
     />
   );

@@ -33,7 +33,6 @@ export function AgendaList({ current, only }) {
     const { top, bottom } = list.current.getBoundingClientRect();
     list.current.scrollTop += Math.min(row.top - top, Math.max(0, row.bottom - bottom));
   }, [current?.id, ui.pane]);
-  const ask = () => showDialog(desk, () => <QuickQuestion />);
   return (
     <nav class="agenda" aria-label={t('agenda_title')} data-pane="agenda">
       <ol class="agenda-list" ref={list}>
@@ -45,14 +44,15 @@ export function AgendaList({ current, only }) {
         )}
       </ol>
       {ui.mode === 'present' && <DraftList />}
-      <Buttons
-        list={[
-          ...trackButtons(desk),
-          !only && { act: 'quick-question', label: t('quick_question'), icon: 'plus', run: ask },
-        ]}
-      />
+      <Buttons list={only ? trackButtons(desk) : agendaButtons(desk)} />
     </nav>
   );
+}
+
+/** The buttons under the agenda in Present. @param {Desk} desk @returns {ButtonProps[]} */
+export function agendaButtons(desk) {
+  const run = () => showDialog(desk, () => <QuickQuestion />);
+  return [...trackButtons(desk), { act: 'quick-question', label: desk.t('quick_question'), icon: 'plus', run }];
 }
 
 /** @param {{row: Item[], number: number, items: Item[], current?: Item | null}} props */

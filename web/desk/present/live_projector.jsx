@@ -3,7 +3,7 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { languageName } from '../../shared/language_choice.js';
 import { nearby } from '../../shared/page_keys.js';
-import { Buttons, ExternalLink, Segmented } from '../components/button.jsx';
+import { Buttons, Segmented } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { SelectField } from '../components/fields.jsx';
 import { Menu } from '../components/menu.jsx';
@@ -32,8 +32,8 @@ export function LiveProjector() {
     };
   }, [change]);
   return (
-    <div class="live-projector">
-      <div class="live-frame" style={{ '--shape': width / height, '--scale': shown_width / width }}>
+    <div class="live-projector" style={{ '--shape': width / height }}>
+      <div class="live-frame" style={{ '--scale': shown_width / width }}>
         <iframe
           ref={frame}
           class="wall-picture"
@@ -45,18 +45,12 @@ export function LiveProjector() {
           inert
         />
       </div>
-      {walls?.length === 0 && (
-        <p class="wall-none" role="status">
-          {i18n.t('wall_none')}
-          <ExternalLink act="open-wall" label={i18n.t('wall_open')} href={address} />
-        </p>
-      )}
     </div>
   );
 }
 
-/** @param {{item: import('../../shared/wire.js').Item | null}} props */
-export function ProjectorTools({ item }) {
+/** @param {{item: import('../../shared/wire.js').Item | null, children?: Children}} props `children` begin the row */
+export function ProjectorTools({ item, children }) {
   const desk = useDesk(),
     { i18n, state } = desk,
     languages = state.workshop?.languages ?? [];
@@ -64,6 +58,7 @@ export function ProjectorTools({ item }) {
     { page, pages, story } = desk.ui.seen;
   return (
     <div class="projector-tools">
+      {children}
       <span class="wall-page small soft num">{pages > 1 && i18n.t(story ? 'step' : 'page', { page, pages })}</span>
       <Menu act="projector-menu" label={i18n.t('stage_shows')} list={[]}>
         <Segmented label={i18n.t('stage_shows')} list={viewButtons(desk, item)} />

@@ -5,31 +5,31 @@ import { isByTables } from '../../shared/projects.js';
 import { QUARTERS } from '../../shared/quarters.js';
 import { isSealed } from '../../shared/secrecy.js';
 import { itemsInOrder, tallyOf } from '../../shared/store.js';
-import { Colleagues } from '../assistant/colleagues.jsx';
 import { Banner } from '../components/banner.jsx';
-import { Button } from '../components/button.jsx';
+import { Button, Buttons } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { TextList, UserText } from '../components/text.jsx';
 import { DeckStrip } from '../deck/deck_strip.jsx';
 import { agendaRows } from '../deck/decks.js';
 import { NextBallot } from '../ideas/next_ballot.jsx';
-import { PaperBanner } from '../paper/dialogs.jsx';
 import { ResultsSwitch } from '../prepare/results_switch.jsx';
 import { QuestionSlide } from '../questions/question_slide.jsx';
 import { labelWithPending } from '../questions/questions_panel.jsx';
-import { ReasonsOffer } from '../reasons/ask.jsx';
 import { isPassedBy, voteToRepeat } from '../reasons/request.js';
 import { ItemHeading } from '../results/item_heading.jsx';
 import { VoteResult } from '../results/vote_result.jsx';
-import { QUESTIONS_PANE, currentItem, isCarrying, isWritten, takesHands, viewedRound } from '../state/ui.js';
+import { useIsPhone } from '../shell/use_is_phone.js';
+import { QUESTIONS_PANE, currentItem, isCarrying, isWritten, onlyVote, takesHands, viewedRound } from '../state/ui.js';
 import { isSurvey } from '../survey/survey.js';
 import { SurveyPanel } from '../survey/survey_panel.jsx';
 import { surveyStep } from '../survey/survey_step.js';
-import { AgendaList } from './agenda_list.jsx';
+import { AgendaList, agendaButtons } from './agenda_list.jsx';
 import { Controls } from './controls.jsx';
 import { Hands } from './hands.jsx';
 import { LiveProjector, ProjectorTools } from './live_projector.jsx';
 import { itemToReturnTo } from './next_step.js';
+import { PresentNotices } from './present_notices.jsx';
+import { isQuestionProjected } from './question.js';
 import { SidePanel } from './side_panel.jsx';
 
 const FIELDS = /** @type {(keyof typeof QUARTERS)[]} */ (Object.keys(QUARTERS));
@@ -46,30 +46,42 @@ function needsCentre({ state, ui }, item) {
   return !ui.hidden && (is_hidden || isWritten(item) || isByTables(item));
 }
 
+/** Notices are in the side column, so that the chart keeps its size. So is the item's card when the chart is too wide to leave it room. */
 export function Present() {
   const desk = useDesk(),
     { t, state, ui } = desk,
-    item = currentItem(state, ui);
+    is_phone = useIsPhone(),
+    item = currentItem(state, ui),
+    has_agenda = !onlyVote(state),
+    is_item_centred = !item || needsCentre(desk, item),
+    is_card_aside = !has_agenda && !is_item_centred && !is_phone,
+    card = item ? <CurrentItem key={item.id} item={item} /> : <EmptyAgenda />;
   return (
-    <main class="present" data-centre={!item || needsCentre(desk, item) ? 'item' : 'projector'} data-side={ui.side}>
-      <AgendaList current={item} />
+    <main
+      class="present"
+      data-centre={is_item_centred ? 'item' : 'projector'}
+      data-side={ui.side}
+      data-only-vote={!has_agenda || undefined}
+    >
+      {has_agenda && <AgendaList current={item} />}
       <section class="now" data-pane="now" data-item-now={item?.id} aria-label={t('pane_now')}>
-        <ProjectorTools item={item} />
-        <div class="now-main" tabindex={0}>
-          <LiveProjector />
-          {item ? <CurrentItem key={item.id} item={item} /> : <EmptyAgenda />}
+        <div class="now-centre">
+          <ProjectorTools item={item}>{!has_agenda && <Buttons list={agendaButtons(desk)} />}</ProjectorTools>
+          <div class="now-main" data-kind={item?.kind} tabindex={0}>
+            <LiveProjector />
+            {!is_card_aside && card}
+          </div>
+          {item && <ResultsSwitch item={item} />}
+          {item && <Notes item={item} />}
+          {item && <Controls item={item} offers_details={item.kind !== 'slide' && (ui.details || !is_item_centred)} />}
         </div>
-        {item && <PaperBanner item={item} />}
-        {item?.kind === 'vote' && <ReasonsOffer item={item} />}
-        <Colleagues />
-        {item && <ResultsSwitch item={item} />}
-        {item && <Notes item={item} />}
-        {item && (
-          <Controls item={item} offers_details={item.kind !== 'slide' && (ui.details || !needsCentre(desk, item))} />
-        )}
+        <div class="now-aside" tabindex={0}>
+          <PresentNotices item={item} />
+          {is_card_aside && card}
+        </div>
       </section>
       <SidePanel item={item} />
-      <PhoneTabs />
+      <PhoneTabs has_agenda={has_agenda} />
     </main>
   );
 }
@@ -81,10 +93,16 @@ function CurrentItem({ item }) {
     projected = state.items[state.stage.item ?? ''];
   const is_ahead =
     projected && projected !== item && !surveyStep(desk) && ['item', 'groups', 'questions'].includes(state.stage.view);
-  const is_behind_plan = state.stage.view === 'plan' && !needsCentre(desk, item);
+  const has_preview = !needsCentre(desk, item),
+    is_behind_plan = state.stage.view === 'plan' && has_preview;
   const goBack = () => desk.change({ selected: null, round: null, armed: null });
   return (
-    <div class="now-body stack gap-2" data-carrying={isCarrying(state, ui) || undefined}>
+    <div
+      class="now-body stack gap-2"
+      tabindex={has_preview && item.kind === 'vote' ? 0 : undefined}
+      data-carrying={isCarrying(state, ui) || undefined}
+      data-question-projected={(has_preview && item.kind === 'vote' && isQuestionProjected(desk, item)) || undefined}
+    >
       {is_ahead && (
         <Banner
           data-part="away"
@@ -176,8 +194,8 @@ function Notes({ item }) {
   );
 }
 
-/** On a phone, one column shows at a time. */
-function PhoneTabs() {
+/** On a phone, one column shows at a time. @param {{has_agenda: boolean}} props */
+function PhoneTabs({ has_agenda }) {
   const desk = useDesk(),
     { t, ui } = desk,
     shown = ui.pane === 'room' && ui.side === 'questions' ? 'questions' : ui.pane;
@@ -194,7 +212,7 @@ function PhoneTabs() {
   );
   return (
     <nav class="panes" aria-label={t('panes')}>
-      {tab('agenda', t('agenda_title'), 'list', { pane: 'agenda' })}
+      {has_agenda && tab('agenda', t('agenda_title'), 'list', { pane: 'agenda' })}
       {tab('now', t('pane_now'), 'vote', { pane: 'now' })}
       {tab('questions', labelWithPending(desk, 'qa_short'), 'hand', QUESTIONS_PANE)}
       {tab('room', t('room'), 'people', { pane: 'room', side: 'turnout' })}

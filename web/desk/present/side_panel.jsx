@@ -1,4 +1,4 @@
-// Beside the current item: turnout, audience questions and people, and whether everything is saved.
+// Beside the current item: turnout, audience questions and people, and any trouble with saving or the connection.
 
 import { AddressWarning } from '../access/address_warning.jsx';
 import { inviteAssistant, inviteLabel } from '../assistant/link_dialog.jsx';
@@ -83,14 +83,14 @@ function PeopleMenu({ offers_questions }) {
   );
 }
 
-/** The connection is mentioned only when it is in trouble. */
+/** The log and the connection are mentioned only when they are in trouble. */
 function Health() {
   const { t, i18n, state, ui } = useDesk(),
     { connected, behind = 0, saving } = state.room;
   const facts = [
     ['connected', 'connected', i18n.number(connected)],
     behind * 20 > connected && ['behind', 'behind', i18n.number(behind), 'wait'],
-    ['saving', 'log', t(saving ? 'saved' : 'unsaved'), saving ? 'good' : 'bad'],
+    !saving && ['saving', 'log', t('unsaved'), 'bad'],
     ui.link.phase !== 'open' && ['link', 'link', t('unlinked'), 'wait'],
   ].filter((fact) => fact !== false);
   return (

@@ -23,12 +23,11 @@ export function Warning() {
   const desk = useDesk(),
     { t, i18n, state, ui } = desk,
     current = currentItem(state, ui);
-  const [dismissed, setDismissed] = useState(/** @type {string[]} */ ([])),
-    [busy, setBusy] = useState(false);
+  const [busy, setBusy] = useState(false);
   // A secret vote that was left open can lose its responses too, so it comes first.
   const warning = [...leftOpen(state).filter(({ secrecy }) => secrecy === 'secret'), ...(current ? [current] : [])]
     .map((item) => warningFor(state, item, isArmed(ui, item, desk.clock())))
-    .find((each) => each && !dismissed.includes(keyOf(each)));
+    .find((each) => each && !ui.passed.includes(keyOf(each)));
   const missing = current && (
     <>
       {desk.images.isMissing(current) && (
@@ -56,7 +55,7 @@ export function Warning() {
     setBusy(true);
     await Promise.resolve(action()).finally(() => setBusy(false));
   }
-  const offered = alternatives(desk, warning, () => setDismissed([...dismissed, keyOf(warning)])),
+  const offered = alternatives(desk, warning, () => desk.change({ passed: [...ui.passed, keyOf(warning)] })),
     list = offered.map(([act, key, action]) => ({ act, label: t(key), off: busy, run: () => perform(action) }));
   return (
     <>

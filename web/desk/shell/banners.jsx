@@ -1,11 +1,9 @@
-// The bar under the header: warnings, and states that change how the whole workshop behaves.
+// Warnings, and states that change how the whole workshop behaves.
 
 import { Banner } from '../components/banner.jsx';
 import { useDesk } from '../components/context.js';
 import { UnfilledSeats } from '../meeting/unfilled_seats.jsx';
 import { lockButton } from '../present/actions.js';
-import { SourceWarning } from '../present/source_warning.jsx';
-import { Warning } from '../present/warning.jsx';
 import { trackButtons } from '../projects/track_buttons.js';
 import { RehearsalBar } from '../rehearsal/bar.jsx';
 import { SampleBar } from '../sample/bar.jsx';
@@ -16,10 +14,9 @@ import { closingWarning } from '../state/closing.js';
 import { canLock, isArmed, leftOpen } from '../state/ui.js';
 import { verbOf } from '../state/verbs.js';
 
+/** The bar under the header. Present shows the warnings itself, where they take no room from the chart. */
 export function Banners() {
-  const desk = useDesk(),
-    { t, state } = desk;
-  const unarchive = { act: 'unarchive', label: t('unarchive'), run: () => desk.perform({ do: 'unarchive' }) };
+  const { t, state, ui } = useDesk();
   return (
     <section class="banners" aria-label={t('warnings')}>
       {state.workshop?.rehearsal ? (
@@ -27,20 +24,27 @@ export function Banners() {
       ) : (
         isStory(state.workshop, state.order) && !state.workshop?.archived && <SampleBar />
       )}
-      <div role="status">
-        {state.workshop?.archived && (
-          <Banner data-part="archived" text={t('archived_about')} list={[...trackButtons(desk), unarchive]} />
-        )}
-        <Joining />
-        <CutOff />
-        <UnfilledSeats />
-        {leftOpen(state).map((item) => (
-          <StillOpen key={item.id} item={item} />
-        ))}
-        {desk.ui.mode === 'present' && <Warning />}
-        {desk.ui.mode === 'present' && <SourceWarning />}
-      </div>
+      <div role="status">{ui.mode !== 'present' && <WorkshopWarnings />}</div>
     </section>
+  );
+}
+
+export function WorkshopWarnings() {
+  const desk = useDesk(),
+    { t, state } = desk;
+  const unarchive = { act: 'unarchive', label: t('unarchive'), run: () => desk.perform({ do: 'unarchive' }) };
+  return (
+    <>
+      {state.workshop?.archived && (
+        <Banner data-part="archived" text={t('archived_about')} list={[...trackButtons(desk), unarchive]} />
+      )}
+      <Joining />
+      <CutOff />
+      <UnfilledSeats />
+      {leftOpen(state).map((item) => (
+        <StillOpen key={item.id} item={item} />
+      ))}
+    </>
   );
 }
 

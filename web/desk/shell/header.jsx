@@ -1,6 +1,6 @@
 // The workshop's title, the modes, and the tools of the current one.
 
-import { useEffect, useMemo } from 'preact/hooks';
+import { useMemo } from 'preact/hooks';
 import { nearby } from '../../shared/page_keys.js';
 import { randomId } from '../../shared/random_id.js';
 import { ChecklistButton } from '../checklist/checklist.jsx';
@@ -8,27 +8,19 @@ import { Button, ExternalLink, Icon, Segmented } from '../components/button.jsx'
 import { useDesk } from '../components/context.js';
 import { joinCode } from '../components/format.js';
 import { HelpLink } from '../components/help_link.jsx';
-import { useRedraw } from '../components/hooks.js';
 import { Menu } from '../components/menu.jsx';
 import { Chip, LanguageSelect, UserText } from '../components/text.jsx';
 import { SaveStatus, UndoButtons } from '../prepare/prepare.jsx';
+import { isWorkshopTitle } from '../present/question.js';
 import { createAdminApi, openWorkshop } from '../start/admin_api.js';
 import { savedHome } from '../start/home.js';
+import { onlyVote } from '../state/ui.js';
 import { openTranslations } from '../translations/table.jsx';
 import { modesOf, switchMode } from './mode.js';
+import { useIsPhone } from './use_is_phone.js';
 
 /** A shorter loss of the connection is not worth a message. */
 const LOST_MS = 3000;
-
-function useIsPhone() {
-  const query = useMemo(() => matchMedia('(width < 40rem)'), []),
-    redraw = useRedraw();
-  useEffect(() => {
-    query.addEventListener('change', redraw);
-    return () => query.removeEventListener('change', redraw);
-  }, [query, redraw]);
-  return query.matches;
-}
 
 export function Header() {
   const desk = useDesk(),
@@ -36,6 +28,7 @@ export function Header() {
     { workshop, pages } = desk.state;
   const is_preparing = ui.mode === 'prepare',
     is_remote = useIsPhone() && ui.mode === 'present',
+    repeats_question = ui.mode === 'present' && isWorkshopTitle(desk, onlyVote(desk.state)),
     home = savedHome();
   const rehearsal_id = useMemo(randomId, []); // a double click creates one rehearsal
   async function rehearse() {
@@ -64,7 +57,7 @@ export function Header() {
             <Icon name="back" />
           </a>
         )}
-        <h1 class="head-title ellipsis">
+        <h1 class={repeats_question ? 'visually-hidden' : 'head-title ellipsis'}>
           <UserText text={workshop?.title} />
         </h1>
         {workshop?.sample && <Chip class="chip-sample" text={t(workshop.rehearsal ? 'rehearsal' : 'sample')} />}

@@ -22,7 +22,7 @@ import { itemsInOrder, tallyOf } from '../../shared/store.js';
  * @property {boolean} details the item has the middle of Present, even where the projector would
  * @property {boolean} counting the fields for raised hands are open
  * @property {import('../ideas/carry.js').Carry | null} carry an outcome on its way to the next ballot
- * @property {string[]} passed outcomes that were not wanted there, and updates that were put off
+ * @property {string[]} passed outcomes that were not wanted there, updates that were put off, and dismissed warnings
  * @property {string[]} merge_offered ideas for which the board was opened or skipped after the close, by item and round
  * @property {{item: string, until: number} | null} armed a close that waits for its second press
  * @property {import('../../shared/seen.js').Seen} seen what the picture of the wall says of itself
@@ -72,6 +72,11 @@ export function currentItem(state, ui) {
     itemsInOrder(state)[0] ??
     null
   );
+}
+
+/** The vote that is the whole agenda, if there is one. @param {State} state @returns {Item | null} */
+export function onlyVote({ order, items }) {
+  return order.length === 1 && items[order[0]].kind === 'vote' ? items[order[0]] : null;
 }
 
 /** Brings an item to the middle without moving the projector. @param {State} state @param {Item} item @returns {Partial<Ui>} */

@@ -61,6 +61,8 @@ function liveWarning(state, item) {
   if (!is_live || item.batch === undefined || item.secrecy === 'named' || isByTables(item) || item.method === 'number')
     return null;
   if (rareWeights(state, item).length > 0) return 'live_weight';
+  // People are still arriving while the projector shows how to join.
+  if (item.status === 'waiting' && state.stage.view === 'join') return null;
   // Somebody who tries Sawt alone has nobody to hide from.
   const { voters } = state.room;
   return voters > 1 && voters < limitOf(state) && item.batch < voters ? 'live_small' : null;

@@ -10,7 +10,8 @@ const vote = (more) => ({ id: 'v', kind: 'vote', title: 'Q', status: 'waiting', 
 const secret = (more) => vote({ secrecy: 'secret', ...more });
 const withheld = { ballots: 1, result: { decision: { is: 'withheld' } } };
 
-const stateOf = (items, { voters = 1, tally, groups = [], group_limit = 5 } = {}) => ({
+const stateOf = (items, { voters = 1, tally, groups = [], group_limit = 5, view = 'item' } = {}) => ({
+  stage: { view },
   workshop: { groups, group_limit },
   room: { voters, groups },
   items: Object.fromEntries(items.map((item) => [item.id, item])),
@@ -55,6 +56,13 @@ test('asking again closes the vote, adds an anonymous copy and points waiting vo
     what: { id: 'copy', kind: 'vote', title: 'Q', options: [], params: {}, secrecy: 'pseudonymous', as: 'cards' },
   });
   assert.deepEqual([replace.item, replace.what.carries, replace.what.batch], ['next', 'copy', 1]);
+});
+
+test('a room is not called small while people are still joining', () => {
+  const live = vote({ results: 'live', batch: 1 }),
+    joining = { voters: 2, view: 'join' };
+  assert.equal(kindOf(live, joining), undefined);
+  assert.equal(kindOf({ ...live, status: 'open', revealed: true }, joining), 'live_small');
 });
 
 test('a live vote warns of a very small group or a rare weight, unless the server hides single ballots', () => {
