@@ -12,7 +12,7 @@ import { admin } from '../support/http.mjs';
 import { cardCodes, seesElement } from './room/audience.mjs';
 import { settle, violations } from './room/axe.mjs';
 import { entersMode } from './room/editor.mjs';
-import { Desk, Phone, Stage } from './room/people.mjs';
+import { Desk, Phone } from './room/people.mjs';
 import { facilitator, inEachEngine, server } from './room/suite.mjs';
 
 const meeting = (settings = { admission: 'cards' }) => ({
