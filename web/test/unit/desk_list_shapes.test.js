@@ -102,3 +102,7 @@ test('a question that runs over several lines is no list', () => {
   assert.equal(isList('Which of these\nshould the council\ndo first?'), false);
   assert.equal(isList('Which first?\n1. Road\n2. School'), true);
 });
+
+test('a year or a page number above the list is not its question', () => {
+  assert.equal(readList('Our goals\n2030\n\n- A market\n- A clinic\n- A school').question, 'Our goals');
+});

@@ -610,6 +610,15 @@ Evening courses.
 Set clear goals
 Thank you cards
 
+== a quotation with no space after its signs
+>1. Repair the market roof
+>2. Open a night clinic
+>3. >50 new trees
+=>
+Repair the market roof
+Open a night clinic
+>50 new trees
+
 == a plain Arabic list of long lines
 إنشاء مختبر مشترك لفحص الجلود قبل تصديرها إلى الخارج
 تدريب الشباب على مهن الدباغة والخياطة في الكلية التقنية

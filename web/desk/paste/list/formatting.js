@@ -7,6 +7,8 @@ import { westernDigits } from '../../../shared/numbers.js';
 /** A sign inside a word, or beside a space, is no emphasis: 2*3*4, file_name. */
 const EMPHASIS = /(?<![\p{L}\p{N}*_])(\*{1,3}|_{1,3}|`)(?![\s*_`])(.{1,500}?)(?<![\s*_])\1(?![\p{L}\p{N}*_])/gu;
 const LINK = /\[([^[\]]+)\]\((?:https?:|[/#.])[^\s)]*\)/gu;
+/** Before a quantity, the sign means "more than". */
+const QUOTE_SIGNS = /^(?:> ?)+(?=[^\s\p{Nd}=>]|\p{Nd}+[.)] )/u;
 const HEADING = /^(#{1,6}) +(?=\S)(.*?)(?:\s#+)?$/u;
 /** The shaped letters of Arabic, and Latin ligatures. */
 const GLYPHS = /[\uFB00-\uFB06\uFB50-\uFDEF\uFE70-\uFEFC]+/gu;
@@ -28,7 +30,7 @@ export function withoutFormatting(lines) {
   const plain = lines.map((line) => {
     const unquoted = line.text
         .replace(FIXED_SPACE, ' ')
-        .replace(/^(?:> )+(?=\D|\d+[.)] )/u, '')
+        .replace(QUOTE_SIGNS, '')
         .replace(GLYPHS, (run) => run.normalize('NFKC')),
       [, signs, text = unquoted] = HEADING.exec(unquoted) ?? [],
       is_bold = /^(\*{1,3}|__)[^*_\s][^*_]*\1:?$/u.test(text);
