@@ -89,7 +89,7 @@ test('the page says that a vote is open, and states its notices and its other ro
   const page = await day.page();
   assert.match(page, /Round 2 of 2/);
   assert.match(page, /^“School” was annulled: Withdrawn$/m);
-  assert.match(page, /^Round 1 of 2 · Ballots: 1 of 7 · This round was annulled: A test/m);
+  assert.match(page, /^Round 1 was annulled \(reason: A test; ballots: 1\)/m);
 });
 
 test('a workshop with no vote or with several gets the full report', async (t) => {

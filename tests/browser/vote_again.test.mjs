@@ -1,0 +1,79 @@
+// The controls of Vote again, Duplicate and Adopt both. tests/plan/rounds_search.test.mjs checks the states that they lead to.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { agendaOf, poll } from '../support/agenda.mjs';
+import { Desk, Phone, Stage } from './room/people.mjs';
+import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
+
+const NAMES = ['Laboratory', 'School', 'Water'];
+const priorities = poll('vote', {
+  ...{ title: 'What comes first?', role: 'priorities', results: 'live', method: 'dots' },
+  params: { dots: 3, seats: 2 },
+  options: NAMES.map((text) => ({ id: text.toLowerCase(), text })),
+});
+
+async function openRoom(place, t) {
+  const running = await server(t, agendaOf([priorities])),
+    desk = await Desk.open(await place.context(t), running);
+  await desk.setsLanguage('en');
+  await desk.opens('vote');
+  return { running, desk, stage: await Stage.open(await place.context(t), running) };
+}
+
+const itemsOf = async (t, running) => (await facilitator(t, running)).welcome.workshop.items;
+
+inEachEngine('Vote again', (place) => {
+  test('a test ballot is annulled, and a ballot moves with its phone to the vote with a new option', async (t) => {
+    const { running, desk, stage } = await openRoom(place, t),
+      phone = await Phone.open(await place.context(t), running);
+    await phone.votes({ points: { water: 3 } });
+    await stage.seesTextIn('#wall', '1 of 1');
+
+    await desk.presses('round');
+    await desk.click('[data-dialog="round"] [data-act="round-sure"]');
+    await desk.seesTextIn('[data-dialog="round"]', 'Choose');
+    await desk.click('[data-act="again-test"]');
+    await desk.click('[data-dialog="round"] [data-act="round-sure"]');
+    await stage.shows({ status: 'open', round: '2' });
+    await phone.seesState('draft');
+    await phone.votes({ points: { school: 3 } });
+    await stage.seesTextIn('#wall', '1 of 1');
+
+    await desk.presses('round');
+    await desk.click('[data-act="again-options"]');
+    await desk.page.raw.locator('[data-field="new-options"]').fill([...NAMES, 'Insurance'].join('\n'));
+    await desk.click('[data-dialog="round"] [data-act="round-sure"]');
+    await phone.seesTextIn('main', 'Insurance');
+    await phone.seesTextIn('[data-option="school"] [data-points]', '3');
+    const [replacement, replaced] = (await itemsOf(t, running)).sort((a, b) => !!a.replaced_by - !!b.replaced_by);
+    assert.deepEqual(
+      [replacement.status, replacement.options.map(({ text }) => text), replacement.rounds[0].ballots],
+      ['open', [...NAMES, 'Insurance'], 0],
+    );
+    assert.deepEqual([replaced.replaced_by, replaced.stands], [replacement.id, undefined]);
+    assert.deepEqual(
+      [desk, stage, phone].flatMap(({ page }) => page.errors),
+      [],
+    );
+  });
+
+  test('both tied priorities are adopted, and Duplicate asks whether the vote is held again', async (t) => {
+    const { running, desk, stage } = await openRoom(place, t),
+      room = await voters(t, running, [null, null]);
+    room[0].cast('vote', { points: { laboratory: 2, school: 1 } });
+    room[1].cast('vote', { points: { laboratory: 2, water: 1 } });
+    await Promise.all(room.map((voter) => voter.settled()));
+    await desk.closes();
+    await stage.showsCounts({ laboratory: 4, school: 1, water: 1 });
+    await desk.presses('adopt-all');
+    await stage.seesTextIn('#wall', '3 options were adopted instead of the 2 planned');
+
+    await desk.switchesTo('prepare');
+    await desk.click('[data-act="duplicate-item"]');
+    await desk.click('[data-act="duplicate-instead"]');
+    await desk.seesTextIn('[data-dialog="round"]', 'Vote again');
+    assert.equal((await itemsOf(t, running)).length, 1);
+  });
+});
