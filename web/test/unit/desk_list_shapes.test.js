@@ -106,3 +106,9 @@ test('a question that runs over several lines is no list', () => {
 test('a year or a page number above the list is not its question', () => {
   assert.equal(readList('Our goals\n2030\n\n- A market\n- A clinic\n- A school').question, 'Our goals');
 });
+
+test('the heading of one group of options is not the question', () => {
+  const groups = 'A. Production\n  - Feed\n  - Vaccines\nB. Markets\n  - Cold storage\n  - Export';
+  assert.equal(readList(`Dairy priorities\n${groups}`, { sub_points: true }).question, 'Dairy priorities');
+  assert.equal(readList(groups, { sub_points: true }).question, null);
+});

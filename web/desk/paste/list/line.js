@@ -18,6 +18,7 @@ import { wordCount } from './vocabulary.js';
  * @property {boolean} follows_blank
  * @property {boolean} [is_apart] it begins a chat message or is a table's row, so it never belongs to the line before
  * @property {string} [emphasis] "bold" if all of it was emphasised, or the signs of its Markdown heading
+ * @property {boolean} [is_group] it is the heading of only some of the options
  * @property {Mark} [mark]
  * @property {Reason} [left]
  * @property {string[]} [figures] the amounts in its row of a table

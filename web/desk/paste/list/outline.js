@@ -153,14 +153,15 @@ function evened(lines) {
  * @param {Outline} outline @returns {Outline}
  */
 export function withSubPointsRaised({ points, skipped }) {
-  const parents = points.filter((point) => subPointsOf(point).length > 0);
+  const parents = points.filter((point) => subPointsOf(point).length > 0),
+    is_group = points.length > 1;
   const headings = parents.flatMap(({ line, children }) => [
     line,
     ...children.flatMap((child) => (child.line.mark ? [] : child.line)),
   ]);
   return {
     points: points.flatMap((point) => (parents.includes(point) ? subPointsOf(point) : point)),
-    skipped: [...skipped, ...headings.map((line) => /** @type {Line} */ ({ ...line, left: 'heading' }))],
+    skipped: [...skipped, ...headings.map((line) => /** @type {Line} */ ({ ...line, left: 'heading', is_group }))],
   };
 }
 
