@@ -136,7 +136,7 @@ std::vector<visible_round> visible_item::current_rounds() const {
 }
 
 std::optional<visible_round> visible_item::history_round() const {
-    if (!is_vote() || item_->now().status != item_status::closed) return std::nullopt;
+    if (!is_vote() || item_->now().status != item_status::closed || !replaced_by().empty()) return std::nullopt;
     const visible_round current = current_round();
     return current.shows_results() ? std::optional(current) : std::nullopt;
 }

@@ -25,9 +25,10 @@ async function openRoom(place, t) {
 const itemsOf = async (t, running) => (await facilitator(t, running)).welcome.workshop.items;
 
 inEachEngine('Vote again', (place) => {
-  test('a test ballot is annulled, and a ballot moves with its phone to the vote with a new option', async (t) => {
+  test('a test ballot is annulled, and an unsent ballot moves to the vote with a new option', async (t) => {
     const { running, desk, stage } = await openRoom(place, t),
       phone = await Phone.open(await place.context(t), running);
+    await phone.setsLanguage('en');
     await phone.votes({ points: { water: 3 } });
     await stage.seesTextIn('#wall', '1 of 1');
 
@@ -37,16 +38,20 @@ inEachEngine('Vote again', (place) => {
     await desk.click('[data-act="again-test"]');
     await desk.click('[data-dialog="round"] [data-act="round-sure"]');
     await stage.shows({ status: 'open', round: '2' });
-    await phone.seesState('draft');
-    await phone.votes({ points: { school: 3 } });
-    await stage.seesTextIn('#wall', '1 of 1');
+    await phone.seesTextIn('[data-notice="repeated"]', 'The earlier vote was annulled');
+    await phone.marks({ points: { school: 1 } });
+    for (const voter of await voters(t, running, [null, null])) voter.cast('vote', { points: { water: 1 } }, { round: 2 });
+    await desk.seesTextIn('[data-part="turnout"]', '2 of 3');
 
     await desk.presses('round');
+    await desk.seesTextIn('[data-dialog="round"]', 'Ballots cast: 2');
     await desk.click('[data-act="again-options"]');
     await desk.page.raw.locator('[data-field="new-options"]').fill([...NAMES, 'Insurance'].join('\n'));
     await desk.click('[data-dialog="round"] [data-act="round-sure"]');
     await phone.seesTextIn('main', 'Insurance');
-    await phone.seesTextIn('[data-option="school"] [data-points]', '3');
+    await phone.seesTextIn('[data-notice="repeated"]', 'The options changed');
+    await phone.seesTextIn('[data-option="school"] [data-points]', '1');
+    await desk.seesTextIn('[data-act="select"][data-item="vote"]', 'Annulled');
     const [replacement, replaced] = (await itemsOf(t, running)).sort((a, b) => !!a.replaced_by - !!b.replaced_by);
     assert.deepEqual(
       [replacement.status, replacement.options.map(({ text }) => text), replacement.rounds[0].ballots],
@@ -67,8 +72,9 @@ inEachEngine('Vote again', (place) => {
     await Promise.all(room.map((voter) => voter.settled()));
     await desk.closes();
     await stage.showsCounts({ laboratory: 4, school: 1, water: 1 });
-    await desk.presses('adopt-all');
-    await stage.seesTextIn('#wall', '3 options were adopted instead of the 2 planned');
+    await desk.page.raw.getByRole('button', { name: 'Settle the tie' }).click();
+    await desk.click('[data-act="adopt-all"]');
+    await stage.seesTextIn('#wall', 'All tied options were adopted');
 
     await desk.switchesTo('prepare');
     await desk.click('[data-act="duplicate-item"]');

@@ -48,6 +48,9 @@ test('a replacement gives the objectives and feeds later steps, and every docume
   await day.act('close', { item: 'new' });
 
   assert.deepEqual(await objectivesOf(day), ['lab', 'insurance']);
+  for (const item of ['old', 'new']) await day.act('reveal', { item });
+  const { welcome } = await connect(day.server, { history: true });
+  assert.deepEqual(welcome.history.map(({ id }) => id), ['new'], 'phones list only the vote that counts');
   const notice = /An earlier vote on this question was annulled \(reason: A ninth priority; ballots: 6\)/;
   for (const name of ['strategy.docx', 'minutes.docx'])
     assert.match(plain(wordText(await day.file(name))), notice, name);
@@ -123,6 +126,7 @@ test('tied priorities can all be adopted, and the documents say who decided it; 
     /The facilitator adopted the tied options together, so 3 options were adopted instead of the 2 planned/;
   for (const name of ['strategy.docx', 'minutes.docx'])
     assert.match(plain(wordText(await day.file(name))), notice, name);
+  assert.doesNotMatch(plain(wordText(await day.file('strategy.docx'))), /broke the tie/);
   for (const name of ['votes.csv', 'report.html']) assert.match(plain(String(await day.file(name))), notice, name);
   await assertVerified(day);
 });

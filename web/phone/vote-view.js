@@ -1,6 +1,7 @@
 // A vote on the phone: a ballot (ballot-view.js) that can be sent. Then the slip takes the paper's place until the voter takes it up
 // again.
 
+import { isVoid } from '../shared/annulled.js';
 import { showsEachBallot } from '../shared/batches.js';
 import { el, setAttr, setClass, setShown, setText, setVar } from '../shared/dom.js';
 import { electorateOf } from '../shared/electorate.js';
@@ -37,6 +38,7 @@ export function createVoteView(context, voting, item, ballot = createBallotView(
     /** What each action asks first; empty if it loses nothing. */
     questions = { send: '', abstain: '', keep: '' };
   const memory = el('p', { class: 'notice', 'data-notice': 'memory' }),
+    repeated = el('p', { class: 'notice', 'data-notice': 'repeated' }),
     live = el('p', { class: 'rule', 'data-notice': 'live' }),
     coming = el('p', { class: 'soft' }),
     again = buttonElement('reload');
@@ -60,7 +62,7 @@ export function createVoteView(context, voting, item, ballot = createBallotView(
     change = buttonElement('change'),
     retry = buttonElement('retry'),
     until_close = el('p', { class: 'small soft until' });
-  root.prepend(slip.root);
+  root.prepend(slip.root, repeated);
   if (!session.storage.durable) place.before(memory);
   if (!place.firstChild) place.append(coming, again);
   place.after(progress, so_far, until_close);
@@ -152,6 +154,9 @@ export function createVoteView(context, voting, item, ballot = createBallotView(
       setAttr(root, 'data-state', standing.name);
       setAttr(root, 'data-sent', sent);
       setText(memory, i18n.t('memory'));
+      const why_again = isVoid(now_item, round - 1) ? 'annulled' : round === 1 && now_item.replaces && 'changed';
+      setText(repeated, why_again ? i18n.t(`repeat_${why_again}`) : '');
+      setShown(repeated, !!why_again && !standing.mine && !standing.pending);
       setText(live, i18n.t('live_notice'));
       setShown(live, !sent && showsEachBallot(state, now_item));
       setText(coming, i18n.t(late.troubled ? 'late_trouble' : 'late'));

@@ -78,6 +78,10 @@ function decisionMessages({ approving, role, params }, outcomes, decision) {
   }
 }
 
+/** @param {NonNullable<Decision['tie_break']>} tie_break */
+const tieBreakMessage = ({ options, among, places }) =>
+  options.length === among.length && options.length > places ? say('tie_adopted') : say('tie_broken', { options: { options } });
+
 /** @param {Item} item @param {Outcomes} outcomes @param {Decision} decision @returns {Message[]} */
 function headline(item, outcomes, decision) {
   const { is, open, tie_break, runoffs = [], excluded } = decision,
@@ -85,7 +89,7 @@ function headline(item, outcomes, decision) {
   return [
     ...decisionMessages(item, outcomes, decision),
     ...(winners.length > 0 ? [say('tie_runoff', { options: { options: winners } })] : []),
-    ...(tie_break ? [say('tie_broken', { options: { options: tie_break.options } })] : []),
+    ...(tie_break ? [tieBreakMessage(tie_break)] : []),
     ...(is !== 'tied' && open
       ? [outcomes.form === 'rounds' ? say('void_vacant') : say('void_next', { options: { options: open } })]
       : []),

@@ -238,7 +238,11 @@ std::vector<sheet_words> sentence_of(
     }
     if (auto winners = decided.runoff_winners(); !winners.empty())
         says.push_back({"tie_runoff", {{"options", named_options{std::move(winners)}}}});
-    if (decided.tie_break) says.push_back({"tie_broken", {{"options", named_options{decided.tie_break->chosen}}}});
+    const auto& choice = decided.tie_break;
+    if (choice && choice->chosen.size() == choice->among.size() && choice->chosen.size() > choice->places)
+        says.push_back({"tie_adopted"});
+    else if (choice)
+        says.push_back({"tie_broken", {{"options", named_options{choice->chosen}}}});
     // Where votes are transferred, the runner-up need not be the one who would win without the annulled option.
     if (decided.is != verdict::kind::tied && !decided.open.empty())
         says.push_back(in.form() == result_form::rounds ? sheet_words{"void_vacant"}

@@ -1,8 +1,10 @@
 // The choices of "Vote again", and the commands that record each. Pure.
 
+import { isVoid } from '../../shared/annulled.js';
 import { isNumberQuestion } from '../../shared/histogram.js';
 import { isByTables } from '../../shared/projects.js';
 import { randomId } from '../../shared/random_id.js';
+import { tallyOf } from '../../shared/store.js';
 import { hasCosts } from '../editor/catalogue.js';
 import { randomSuffix, withIds } from '../editor/ids.js';
 import { definitionOf } from '../editor/item_definition.js';
@@ -20,16 +22,18 @@ const hasEditableList = (state, item) =>
   !(item.in_favour || item.runoff_of || state.workshop?.review_of) &&
   !(isByTables(item) || isNumberQuestion(item) || (item.form && hasCosts(item.form)));
 
+/** Only the tally follows an open round's ballots. @param {State} state @param {Item} item @param {number} round */
+export const ballotsToAnnul = (state, item, round) =>
+  isVoid(item, round) ? 0 : (tallyOf(state, item.id, round)?.ballots ?? item.rounds?.[round - 1]?.ballots ?? 0);
+
 /** @param {State} state @param {Item} item @returns {Choice[]} none if the vote cannot be repeated now */
 export function voteAgainChoices(state, item) {
   if (item.kind !== 'vote' || item.replaced_by || state.workshop?.self_paced || hasProgress(state, item)) return [];
   // A new round starts with empty sheets, so group work has one only when it cannot be continued.
   if (isByTables(item)) return item.status === 'closed' && !canReopen(item) ? ['round'] : [];
-  const latest = item.rounds?.[item.round - 1],
-    has_result_to_annul = !!latest?.ballots && latest.void === undefined;
   /** @type {Record<Choice, boolean>} */
   const offered = {
-    test: has_result_to_annul,
+    test: ballotsToAnnul(state, item, item.round) > 0,
     options: hasEditableList(state, item) && (hasBallots(state, item) || item.status === 'open'),
     round: item.status === 'closed',
   };

@@ -1,6 +1,7 @@
 // Asks why a vote is held again, because the answer decides whether the earlier result still counts.
 
 import { useState } from 'preact/hooks';
+import { currentRound } from '../../shared/current_round.js';
 import { useDesk } from '../components/context.js';
 import { Dialog } from '../components/dialog.jsx';
 import { Checkbox, TextField } from '../components/fields.jsx';
@@ -12,6 +13,7 @@ import { reopen } from './actions.js';
 import { stockReason } from './annul_round.js';
 import {
   asLine,
+  ballotsToAnnul,
   needsTypedReason,
   repeatCommand,
   replacementCommands,
@@ -40,7 +42,7 @@ export function VoteAgainDialog({ item }) {
   const lines = list.split('\n').map(asLine).filter(Boolean),
     title = t(voteAgainLabel(state, state.items[item.id] ?? item)),
     asks_reason = annuls && !!choice && choice !== 'round' && needsTypedReason(item),
-    ballots = state.items[item.id]?.rounds?.filter((round) => round.ballots > 0).pop()?.ballots ?? 0;
+    ballots = ballotsToAnnul(state, state.items[item.id] ?? item, currentRound(item));
 
   /** @returns {Act[]} @throws {Error} with what the facilitator must still correct */
   function commands() {
