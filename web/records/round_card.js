@@ -1,7 +1,6 @@
 // One round of one vote on paper: the question, what was decided, what was cast, the result as tables, why it is so, the cut by group, its
 // code.
 
-import { describeRound } from '../shared/current_round.js';
 import { asItStands } from '../shared/annulled.js';
 import { channelWords } from '../shared/channels.js';
 import { createDecision, hasVerdict } from '../shared/decision.js';
@@ -101,8 +100,8 @@ export function createRoundCard(i18n, files, chart) {
     setShown(number, (item.rounds ?? []).length > 1);
     setText(stands, i18n.t('stands'));
     setShown(stands, (item.rounds ?? []).length > 1 && item.stands === round);
-    setText(seen, i18n.t(describeRound(item, round).is_public ? 'seen' : 'unseen'));
-    setShown(seen, !group_work && state_of !== 'waiting');
+    setText(seen, i18n.t(item.revealed ? 'seen' : 'unseen'));
+    setShown(seen, !group_work && round === item.round && state_of !== 'waiting');
     setText(rule, ruleParts(i18n, item).join(' · '));
     setShown(rule, !group_work);
     drawFacts(

@@ -26,16 +26,16 @@ export const NOT_DISPLAYED = {
     // For preparing the workshop.
     'speaker_note outdated originals carries based_on settled own_rules',
     // For running the vote on phones and the projector.
-    'shuffle results batch seconds ends then covered previous chart reasons',
+    'shuffle results batch seconds ends then covered previous chart reasons current replaces replaced_by',
     // For the plan and the documents, which are not verified here.
     'role roles assumed_role priorities implied_motion',
   ),
   // For the ballot and the plan.
   option: names('detail answers objective image from'),
   // For the console's controls.
-  record: names('seen reopened edited hands paper piles voted_on flip_chart opened limits'),
-  // The message's envelope, and progress while a vote is open.
-  tally: names('type item entry whole since needs'),
+  record: names('seen reopened edited hands paper piles voted_on flip_chart opened limits official totals public'),
+  // The message's envelope, progress while a vote is open, and the round that the projector compares.
+  tally: names('type item entry whole since needs compare'),
 };
 
 /** @param {Members} members @param {string[]} exempt @returns {Members} */
