@@ -109,7 +109,7 @@ inEachEngine(
 
         assert.deepEqual(
           await desk.page.raw.locator('[data-part="file-language"]:visible').allTextContents(),
-          Array(3).fill(lang === 'ar' ? 'in Arabic' : 'in English'),
+          Array(3).fill(lang === 'ar' ? 'in \u2068Arabic\u2069' : 'in \u2068English\u2069'),
         );
         await clicksInSight(desk, 'download-pdf');
         const printed = desk.page.raw.frameLocator('[data-part="printed-report"]');

@@ -7,7 +7,7 @@ export const SUBJECTS = {
   prepare: `before_the_day cards_console console_modes console_presenting console_settings console_survey deck_import first_run
     from_nothing languages main_job meeting_rules prepare prepare_undo presenting templates`,
   present: `assistant carrying closing_by_hand console_modes console_presenting day desk desk_rounds door ideas live_results main_job idea_board
-    moving_on paper_ballots presenting project_grid reasons_and_numbers refusal_causes remote_qr sample vote_again wall workshop`,
+    chart_space moving_on paper_ballots presenting project_grid reasons_and_numbers refusal_causes remote_qr sample vote_again wall workshop`,
   plan: 'console_follow_up plan plan_choices plan_mode plan_review programme project_grid stage_follow_up',
   phone: `audience_questions ballot_encryption card_voting category_board closing_by_hand killed kinds languages links main_job meaning
     networks own_ways partly_told parts phone_ballot phone_drafts phone_following phone_forms reasons_and_numbers receipts secrecy slide_images

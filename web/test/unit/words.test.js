@@ -60,7 +60,7 @@ test('a text that is missing, or has other holes or forms than its language need
   );
   assert.deepEqual(
     faultsAfter('en', (book) => delete book.phrases.vote)[0],
-    'web/words/en.json (English): "vote" in "phrases" is missing; "quota_droop" names it',
+    'web/words/en.json (English): "vote" in "phrases" is missing; "majority_margin" names it',
   );
 });
 
