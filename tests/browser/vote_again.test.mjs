@@ -40,7 +40,8 @@ inEachEngine('Vote again', (place) => {
     await stage.shows({ status: 'open', round: '2' });
     await phone.seesTextIn('[data-notice="repeated"]', 'The earlier vote was annulled');
     await phone.marks({ points: { school: 1 } });
-    for (const voter of await voters(t, running, [null, null])) voter.cast('vote', { points: { water: 1 } }, { round: 2 });
+    for (const voter of await voters(t, running, [null, null]))
+      voter.cast('vote', { points: { water: 1 } }, { round: 2 });
     await desk.seesTextIn('[data-part="turnout"]', '2 of 3');
 
     await desk.presses('round');

@@ -50,7 +50,11 @@ test('a replacement gives the objectives and feeds later steps, and every docume
   assert.deepEqual(await objectivesOf(day), ['lab', 'insurance']);
   for (const item of ['old', 'new']) await day.act('reveal', { item });
   const { welcome } = await connect(day.server, { history: true });
-  assert.deepEqual(welcome.history.map(({ id }) => id), ['new'], 'phones list only the vote that counts');
+  assert.deepEqual(
+    welcome.history.map(({ id }) => id),
+    ['new'],
+    'phones list only the vote that counts',
+  );
   const notice = /An earlier vote on this question was annulled \(reason: A ninth priority; ballots: 6\)/;
   for (const name of ['strategy.docx', 'minutes.docx'])
     assert.match(plain(wordText(await day.file(name))), notice, name);
@@ -141,7 +145,11 @@ test('two rounds are compared, unless one secret ballot, a motion’s turnout or
       ['motion-equal', { in_favour: 'a' }, 6, true],
       ['annulled', {}, 6, false],
     ],
-    day = await openWorkshop(t, cases.map(([id, more]) => poll(id, more)), people(9)),
+    day = await openWorkshop(
+      t,
+      cases.map(([id, more]) => poll(id, more)),
+      people(9),
+    ),
     choices = (count) => Array(count).fill({ choice: 'a' });
   for (const [item, , ballots] of cases) {
     await day.vote(item, choices(6));

@@ -80,7 +80,9 @@ function decisionMessages({ approving, role, params }, outcomes, decision) {
 
 /** @param {NonNullable<Decision['tie_break']>} tie_break */
 const tieBreakMessage = ({ options, among, places }) =>
-  options.length === among.length && options.length > places ? say('tie_adopted') : say('tie_broken', { options: { options } });
+  options.length === among.length && options.length > places
+    ? say('tie_adopted')
+    : say('tie_broken', { options: { options } });
 
 /** @param {Item} item @param {Outcomes} outcomes @param {Decision} decision @returns {Message[]} */
 function headline(item, outcomes, decision) {

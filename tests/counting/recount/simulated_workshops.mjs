@@ -134,7 +134,10 @@ class Simulation {
       commands.push(
         ['void', { option, text: 'A sample reason' }],
         ['hands', { option, count: this.below(4) }],
-        ...Array.from({ length: 5 }, (_, at) => ['tiebreak', { options: some(this.options), mode: at < 2 ? 'add-places' : undefined }]),
+        ...Array.from({ length: 5 }, (_, at) => [
+          'tiebreak',
+          { options: some(this.options), mode: at < 2 ? 'add-places' : undefined },
+        ]),
       );
     const numbers = this.ballots.flatMap(({ number }) => (number === undefined ? [] : String(number)));
     if (numbers.length > 0)

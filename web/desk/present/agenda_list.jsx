@@ -84,7 +84,13 @@ function Row({ row, number, items, current }) {
         onClick={() => desk.change(selecting(state, row.find(({ id }) => id === state.stage.item) ?? item))}
       >
         <span class="agenda-sign num soft">
-          {is_missing ? <Icon name="warn" /> : item.status === 'closed' && !describeRound(item).is_annulled ? <Icon name="check" /> : i18n.number(number)}
+          {is_missing ? (
+            <Icon name="warn" />
+          ) : item.status === 'closed' && !describeRound(item).is_annulled ? (
+            <Icon name="check" />
+          ) : (
+            i18n.number(number)
+          )}
         </span>
         <span>
           <UserText class="agenda-title" text={title} />
@@ -109,7 +115,9 @@ function factsOf({ i18n, state }, item) {
   return [
     changesOf(state, item) && i18n.t('is_outdated'),
     badgeText(i18n, item),
-    is_waiting ? ruleParts(i18n, item)[0] : i18n.t(describeRound(item).is_annulled ? 'project_annulled' : `status_${item.status}`),
+    is_waiting
+      ? ruleParts(i18n, item)[0]
+      : i18n.t(describeRound(item).is_annulled ? 'project_annulled' : `status_${item.status}`),
     item.round > 1 && i18n.t('round', { n: item.round }),
     !is_waiting &&
       i18n.t(isByTables(item) ? 'sheets_n' : item.form?.ballot === 'texts' ? 'responses' : 'ballots', { n }),

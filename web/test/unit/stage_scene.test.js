@@ -85,7 +85,8 @@ test('an earlier round is shown with its own status, check code and results, and
 
 test('a result is compared only with the round that the server names', () => {
   const item = vote({ round: 2, revealed: true, status: 'closed' }),
-    before = (compare) => sceneOf(state({ item, tallies: [tally({ result }), tally({ round: 2, result, compare })] })).before;
+    before = (compare) =>
+      sceneOf(state({ item, tallies: [tally({ result }), tally({ round: 2, result, compare })] })).before;
   assert.deepEqual([before(1)?.round, before(undefined)], [1, null]);
 });
 

@@ -155,7 +155,11 @@ function questionAmong(entries) {
         entries.findIndex(({ left }) => !left),
       ),
     ),
-    headings = above.filter(({ left, text, is_group }) => left === 'heading' && !is_group && /\p{L}/u.test(text) && !text.includes('\t')).reverse();
+    headings = above
+      .filter(
+        ({ left, text, is_group }) => left === 'heading' && !is_group && /\p{L}/u.test(text) && !text.includes('\t'),
+      )
+      .reverse();
   const titles = headings.filter(({ text }) => text.length <= QUESTION_LENGTH_MAX && !endsSentence(text));
   return headings.find(({ text }) => isQuestion(text)) ?? titles.find(({ text }) => !introduces(text)) ?? titles[0];
 }
