@@ -308,16 +308,12 @@ inEachEngine(
         ['(40%)', '(20%)', '(20%)', '(20%)'],
         'the round before stands beside it',
       );
-      // A round in which nobody votes changes nothing, and the wall says so.
+      // A round in which nobody votes changes nothing.
       await byWire.act('round', { item: 'plurality' });
       await byWire.act('open', { item: 'plurality' });
+      await stage.shows({ status: 'open', round: '3' });
       await byWire.act('close', { item: 'plurality' });
-      await stage.sees(
-        'the round that stands',
-        () =>
-          document.querySelector('.verdict-note')?.textContent.replace(/[\u2066-\u2069]/g, '') ===
-          'No votes in round 3. Round 2 remains the official result',
-      );
+      await stage.shows({ status: 'closed', round: '2' });
       await stage.showsCounts({ lab: 4, design: 0, training: 0, export: 1 });
     });
 

@@ -122,7 +122,9 @@ export function VoteAgainDialog({ item }) {
       {asks_reason && (
         <TextField name="why" label={t('void_why')} maxlength={300} value={reason} onChange={setReason} />
       )}
-      {item.secrecy === 'secret' && annuls && <p class="warning">{t('round_secret_warning')}</p>}
+      {item.secrecy === 'secret' && (annuls || choice === 'round') && (
+        <p class="warning">{t('round_secret_warning')}</p>
+      )}
     </Dialog>
   );
 }
