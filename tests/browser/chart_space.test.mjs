@@ -171,6 +171,10 @@ inEachEngine(
         await desk.presses('open');
         await desk.seesStatus('open');
         await waitFor(desk, '.now:not(:has(.banner))');
+        await desk.sees(
+          'the preview has the projector’s shape',
+          () => Number(document.querySelector('.live-projector').style.getPropertyValue('--shape')) === 16 / 9,
+        );
         const boxes = await previewBoxes(desk);
         for (const [at, { width }] of boxes.entries())
           assert.ok(width > (has_agenda ? 0.5 : 0.68) * SIZES[at][0], `${width} px wide`);
