@@ -61,6 +61,7 @@ std::vector<vote_log_column> vote_log_columns(const voice& in, const decision& o
     if (asks_for_number(of.plan) && !has_unit(of.plan))
         return {{of.plan.options.front().id, in.text(of.plan.title), ""}};
     std::vector<numbered_name> options;
+    options.reserve(of.plan.options.size());
     for (const option& one : of.plan.options)
         options.push_back({marked(in, of, one.id, in.text(one.text)), options.size() + 1});
     const std::vector<std::string> names = distinct_names(in, std::move(options));

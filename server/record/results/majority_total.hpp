@@ -21,7 +21,7 @@ inline rational majority_total(majority_base base, const turnout& cast, const el
 // of them that is the required majority of `base`.
 inline rational votes_needed(
     const majority_rule& required, const rational& base, const outcome& total, const group_weighting& weighting) {
-    const rational above = required.limit(base);
+    rational above = required.limit(base);
     boost::multiprecision::cpp_int parts = denominator(total.base);
     for (const auto& score : total.scores)
         if (score) parts = lcm(parts, denominator(*score));

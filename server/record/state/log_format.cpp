@@ -153,22 +153,28 @@ std::uint32_t format_for_project(const nlohmann::json& set) {
     return sets_progress(set) ? 4 : 1;
 }
 
+std::uint32_t format_for_closing(const act& command) {
+    if (command.what == deed::annul && command.then) return 9;
+    return command.voters && command.voters->cut_off > 0 ? 7 : 1;
+}
+
+std::uint32_t format_for_amendment(const act& command) {
+    if (command.changes_meaning) return 7;
+    if (has_long_tag(to_json(command.text))) return 6;
+    if (command.body.empty()) return 1;
+    return parse_agenda_part(command.body).contains("originals") ? 6 : 5;
+}
+
 // The version that a command's members need, apart from the command itself.
 std::uint32_t format_for_content(const act& command) {
     switch (command.what) {
         case deed::reveal:
         case deed::hide: return command.round ? 9 : 1;
         case deed::tiebreak: return command.mode ? 9 : 1;
-        case deed::annul:
-            if (command.then) return 9;
-            [[fallthrough]];
-        case deed::close: return command.voters && command.voters->cut_off > 0 ? 7 : 1;
+        case deed::close:
+        case deed::annul: return format_for_closing(command);
         case deed::hands: return command.with_cards ? 7 : 1;
-        case deed::amend:
-            if (command.changes_meaning) return 7;
-            if (has_long_tag(to_json(command.text))) return 6;
-            if (command.body.empty()) return 1;
-            return parse_agenda_part(command.body).contains("originals") ? 6 : 5;
+        case deed::amend: return format_for_amendment(command);
         case deed::show:
             if (command.look.face == "adopted" || command.look.theme == "contrast") return 5;
             return command.view == "questions" ? 4 : 1;
