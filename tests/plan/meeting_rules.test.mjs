@@ -191,7 +191,9 @@ for (const [name, annulled, official, differs] of [
     const minutes = await minutesOf(day);
     assert.match(
       minutes,
-      differs ? /Round 1 was annulled \(reason: Sample reason\)\. .*different outcome/ : /was held more than once/,
+      differs
+        ? /Round 1 was annulled \(reason: Sample reason; ballots: 8\)\. .*different outcome/
+        : /was held more than once/,
     );
     assert.doesNotMatch(minutes, /Another round had/);
   });
