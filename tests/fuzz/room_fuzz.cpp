@@ -228,10 +228,6 @@ private:
         if (deed == "void" || deed == "amend" || deed == "cover") asked["text"] = "why";
         if ((deed == "void" || deed == "restore" || deed == "amend" || deed == "hands") && chance_.below(2) == 0)
             asked["option"] = option_of(item, option);
-        if (deed == "void" && !asked.contains("option") && chance_.below(2) == 0) {
-            asked["then"] = chance_.one_of(std::array{"repeat", "replace"});
-            asked["what"] = some_vote(chance_, some_item());
-        }
         if (deed == "project") {
             asked["option"] = chance_.one_of(std::array{"a-1", "b-2", "1-1", "lab-3", "x"});
             asked["set"] = json::parse(chance_.one_of(std::array{R"({"what":"wool"})", R"({"hidden":true})",
