@@ -201,12 +201,14 @@ for (const [name, annulled, official, differs] of [
 test('closing moves the projector off an earlier round, but keeps another item or a black screen', async (t) => {
   const day = await open(t, { items: [motion('m'), motion('other')] });
   await day.holds('m', ballots('aaaaabbb'));
-  for (const [shown, expected] of [
-    [{ item: 'm', round: 1 }, ['item', 'm', 2]],
-    [{ item: 'm', round: 1, view: 'black' }, ['black', 'm', 3]],
-    [{ item: 'other' }, ['item', 'other', 1]],
+  for (const [opened, shown, expected] of [
+    [2, { item: 'm', round: 1 }, ['item', 'm', 2]],
+    [3, { item: 'm', round: 1, view: 'black' }, ['black', 'm', 3]],
+    [4, { item: 'other' }, ['item', 'other', 1]],
   ]) {
     for (const command of ['round', 'open']) await day.desk.act(command, { item: 'm' });
+    for (const voter of day.hall) voter.cast('m', { choice: 'a' }, { round: opened });
+    await Promise.all(day.hall.map((voter) => voter.settled()));
     await day.desk.act('show', shown);
     await day.desk.act('close', { item: 'm' });
     const { view, item, round } = (await welcomeOf(day)).workshop.stage;
