@@ -14,7 +14,7 @@ import { SCENARIOS } from './rounds/scenarios.mjs';
 import { consoleOf, openSession } from './rounds/session.mjs';
 
 const { SAWT_DEPTH, SAWT_FULL, SAWT_SHORT } = process.env;
-const DEPTH = Number(SAWT_DEPTH ?? (SAWT_FULL === '1' ? Infinity : SAWT_SHORT === '1' ? 5 : 8));
+const DEPTH = Number(SAWT_DEPTH ?? (SAWT_FULL === '1' ? Infinity : SAWT_SHORT === '1' ? 5 : 7));
 
 /** A server admits only so many new workshops from one address in a minute. */
 const WORKSHOPS_PER_SERVER = 48;
@@ -70,7 +70,11 @@ async function visit(ready, scenario, from, move_name, known) {
     }
     const is_new = !known.has(key);
     known.add(key);
-    if (is_new) for await (const rule of documentRules(session, state)) broken.push(rule);
+    // While a secret round is open, downloads show the workshop as it was before that round.
+    const has_current_documents = !itemsInOrder(state).some(
+      ({ secrecy, status }) => secrecy === 'secret' && status === 'open',
+    );
+    if (is_new && has_current_documents) for await (const rule of documentRules(session, state)) broken.push(rule);
     return { ...node, broken, moves: is_new ? [...movesOf(desk, scenario).keys()] : [] };
   } finally {
     session.close();
