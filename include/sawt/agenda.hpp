@@ -223,6 +223,7 @@ struct meeting_rules {
     std::optional<rational> quorum{};
     std::optional<secrecy> ballots{};
     std::string chair{}, secretary{};
+    bool must_exceed_quorum = false;
 };
 
 struct agenda {

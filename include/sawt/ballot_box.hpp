@@ -29,8 +29,7 @@ struct turnout {
     std::uint64_t counted() const { return ballots - empty - invalid; }
 };
 
-// The entitlement to vote, for turnout and quorum. Cast ballots (blank and invalid ones too) / eligible >= quorum is
-// enough.
+// The entitlement to vote, for turnout and quorum. Blank and invalid ballots count towards the quorum.
 struct electorate {
     std::optional<std::uint64_t> eligible;
     std::optional<rational> quorum;
@@ -39,6 +38,11 @@ struct electorate {
 
     // Present at the close, but without a ballot. Set only for a majority of those present.
     std::uint64_t non_voters = 0;
+
+    bool must_exceed_quorum = false;  // exactly that share is not enough
+
+    // The fewest ballots that meet the quorum; nothing if there is none.
+    std::optional<std::uint64_t> quorum_ballots() const;
 
     // The number that the vote or the meeting states.
     std::optional<std::uint64_t> fixed_number() const { return is_counted ? std::nullopt : eligible; }
@@ -137,8 +141,8 @@ private:
     std::vector<group_outcome> count_cut(const cut& made) const;
 };
 
-// Reads `group_weights`, `group_mode`, `eligible` and `quorum` of a parameter object (null: none). Wrong values are
-// named as in make_rule.
+// Reads `group_weights`, `group_mode`, `eligible`, `quorum` and `quorum_rule` of a parameter object (null: none). Wrong
+// values are named as in make_rule.
 std::variant<group_weighting, rule_problem> read_weighting(const nlohmann::json* params);
 std::variant<electorate, rule_problem> read_electorate(const nlohmann::json* params);
 

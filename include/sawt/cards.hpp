@@ -30,8 +30,10 @@ struct voting_card {
     bool is_on_paper = false;        // its holder hands in paper ballots, and is present even without a claim
     entry_number mode_changed = 0;   // the entry that last changed `is_on_paper`
     bool was_marked_unused = false;  // no device had ever claimed it at that entry
+    bool is_checked_in = false;      // its holder is ticked as present on the participant list
 
     bool was_ever_claimed() const { return !holder.empty() || !earlier_holders.empty(); }
+    bool is_present() const { return !is_revoked && (was_ever_claimed() || is_on_paper || is_checked_in); }
 };
 
 struct card_totals {
@@ -65,8 +67,8 @@ public:
     // opened then, under other pseudonyms, so the present holder may not.
     static bool is_too_late(const voting_card& card, entry_number opened);
 
-    // For the commands `cards`, `reissue`, `revoke` and `card_mode`. Apply only what check accepts. Returns the
-    // participant who lost the card, or "".
+    // For the commands `cards`, `reissue`, `revoke`, `card_mode` and `check_in`. Apply only what check accepts.
+    // Returns the participant who lost the card, or "".
     std::optional<refusal> check(const act& command) const;
     std::string apply(const act& command, entry_number entry);
 

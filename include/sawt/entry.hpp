@@ -118,7 +118,8 @@ enum class deed : std::uint8_t {
     flipchart,
     pile,
     paper,
-    card_mode
+    card_mode,
+    check_in
 };
 
 std::string_view to_text(deed what);
@@ -210,7 +211,8 @@ struct act {
     answer_limits limits{};                // limit
     bool is_from_review = false;  // register: the server has read the decision in the review's log. It is not logged
     std::string pile{};           // pile: its id
-    std::vector<paper_ballot> papers{};  // pile
+    std::vector<paper_ballot> papers{};      // pile
+    std::optional<std::uint32_t> present{};  // close: the number of people present, as the chair confirmed it
 
     // A participant's question or upvote, as opposed to a command that steers the workshop.
     bool is_from_voter() const { return what == deed::ask || what == deed::upvote; }

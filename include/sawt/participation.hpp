@@ -1,4 +1,4 @@
-// How many people took part in a workshop and in each round. Every output takes these numbers from here. Pure.
+// How many people took part in a whole workshop. attendance.hpp has the numbers of one round. Pure.
 #pragma once
 
 #include <sawt/numbers.hpp>
@@ -15,11 +15,11 @@ namespace sawt {
 enum class attendance_basis : std::uint8_t { devices, devices_and_hands, cards, head_count, devices_and_paper };
 
 struct workshop_attendance {
-    std::uint64_t people = 0;
+    std::uint64_t people = 0;  // the one figure that documents give
     attendance_basis basis = attendance_basis::devices;
 
-    // What the log records, whatever the head count: one for each phone or claimed card, and for the shared tablet as
-    // many as used it in its busiest vote. At least the ballots of any round.
+    // What the log records, whatever the head count: one for each phone or each card that was claimed or checked in,
+    // and for the shared tablet as many as used it in its busiest vote. At least the ballots of any round.
     std::uint64_t recorded = 0;
     std::map<std::string, std::uint64_t, std::less<>> by_group{};  // adds up to `recorded`; "" for no group
 
@@ -28,6 +28,12 @@ struct workshop_attendance {
 };
 
 workshop_attendance attendance_of(const workshop& state);
+
+// Never rounded across the vote's quorum. `voters` must not be 0.
+decimal turnout_percent(const item& vote, std::uint64_t ballots, std::uint64_t voters);
+
+// What follows serves the released members `voters`, `basis` and `here`, which count connections. No screen or
+// document uses it.
 
 // The most people who can be present in the current round of a vote that uses paper, without raised hands. Connections
 // do not tell, because the owner of an idle phone may have handed in a paper. Nothing for any other round.
@@ -50,9 +56,6 @@ struct round_turnout {
 };
 
 round_turnout turnout_of(const workshop& state, const item_state& vote, const vote_round& round);
-
-// Never rounded across the vote's quorum. `voters` must not be 0.
-decimal turnout_percent(const item& vote, std::uint64_t ballots, std::uint64_t voters);
 
 std::string_view to_text(turnout_basis basis);
 

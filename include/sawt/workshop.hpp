@@ -7,6 +7,7 @@
 #pragma once
 
 #include <sawt/agenda.hpp>
+#include <sawt/attendance.hpp>
 #include <sawt/cards.hpp>
 #include <sawt/entry.hpp>
 #include <sawt/detail/first_entries.hpp>
@@ -207,6 +208,10 @@ struct vote_round {
     bool is_spoiled(std::string_view ballot) const { return papers > 0 && ballot == spoiled_ballot; }
 
     bool tie_break_adds_places = false;  // `tie_break` may name more options than there are places
+
+    // Read these through attendance.hpp.
+    people_count people_at_close{};
+    people_by_group groups_at_close{};
 };
 
 // A wording that was changed when people had voted already: they had read the old one.
@@ -390,6 +395,8 @@ public:
     bool has_cards() const { return plan_.rules.cards; }
     const card_registry& cards() const { return cards_; }
 
+    const head_count_record& head_count() const { return head_count_; }
+
     // The door is locked: nobody joins who has not.
     bool is_locked() const { return locked_; }
 
@@ -473,7 +480,7 @@ private:
     void touch_what_grew(const std::string& source, applied& into) const;
     void change_count(item_state& it, vote_round& round, const std::string& voter, bool counts);
     void take_item(const act& done, entry_number at, applied& into);
-    void take_agenda(const act& done, applied& into);
+    void take_agenda(const act& done, utc_seconds at, applied& into);
     void take_move(const act& done);
     void put_on_stage(stage_view view, item_state& it, round_number round);
     void apply_question_command(const act& command, entry_number entry, applied& into);
@@ -481,7 +488,9 @@ private:
     void apply_reset(const act& command, entry_number entry, applied& into);
     void update_eligible(item_state& it);
     void apply_meeting_rules(item_state& it);
-    void count_non_voters(item_state& it);
+    void record_attendance(const act& closing, item_state& it);
+    void count_non_voters(const act& closing, item_state& it);
+    std::uint64_t present_without_confirmation(const item_state& it) const;
     secrecy secrecy_in_force(const item& vote) const;
     attendance present_in(const item_state& of, const vote_round& round) const;
     void apply_update(const act& command, item_state& it);
@@ -531,6 +540,7 @@ private:
     question_board questions_;
     plan_register register_;
     card_registry cards_;
+    head_count_record head_count_;
     std::uint64_t lost_cards_ = 0;
     bool locked_ = false;
     bool archived_ = false;

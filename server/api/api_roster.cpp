@@ -4,6 +4,7 @@
 #include "server/api/api_requests.hpp"
 #include "server/core/input_limits.hpp"
 #include "server/downloads/roster_store.hpp"
+#include "server/record/state/check_in.hpp"
 #include "server/export/xlsx/attendance_sheet.hpp"
 #include "server/log/advice.hpp"
 #include "server/net/static_site.hpp"
@@ -50,7 +51,18 @@ net::response unreadable_roster(const net::request& asked, const std::string& co
     return error(500, "server-error", asked);
 }
 
-net::response store_roster(hall& rooms, const room_host& host, const net::request& asked, std::uint64_t issued) {
+struct stored_roster {
+    net::response response;
+    std::optional<std::set<std::uint32_t>> checked_in{};  // set if the list was saved
+
+    stored_roster(net::response refusal) : response(std::move(refusal)) {}
+    stored_roster(net::response saved, const roster& list) : response(std::move(saved)), checked_in(std::in_place) {
+        for (const exporting::roster_row& row : list.rows)
+            if (row.is_present) checked_in->insert(row.card);
+    }
+};
+
+stored_roster store_roster(hall& rooms, const room_host& host, const net::request& asked, std::uint64_t issued) {
     nlohmann::json sent = parse_json(asked.body, {.bytes_max = asked.body.size()}).value_or(nullptr);
     if (has_long_nonce(sent))
         return error(
@@ -70,7 +82,19 @@ net::response store_roster(hall& rooms, const room_host& host, const net::reques
             asked, saved.error() == boost::system::errc::no_space_on_device ? "roster-disk-full" : "roster-not-saved");
     }
     if (*saved == 0) return error(409, "roster-changed", asked);
-    return json_response(nlohmann::json{{"edition", *saved}}.dump());
+    return {json_response(nlohmann::json{{"edition", *saved}}.dump()), edited};
+}
+
+// The attendance follows the log, so the ticks are copied there before the answer. If the log refuses them, as that of
+// an archived workshop does, the list is saved all the same, and the next save brings the log up to date.
+void log_check_ins(
+    const std::shared_ptr<room_host>& host, std::set<std::uint32_t> checked_in, const std::function<void()>& then) {
+    host->query([host, checked_in = std::move(checked_in), then](room_queries& room) {
+        auto command = check_in_command(room.state().cards(), checked_in);
+        if (!command) return then();
+        command->id = core::to_text(random_16());
+        host->run_command(*std::move(command), core::language{}, [then](const std::string&) { then(); });
+    });
 }
 
 }  // namespace
@@ -91,7 +115,9 @@ void api::get_roster(const net::request& asked, room_host* host, const answer& d
 void api::post_roster(const net::request& asked, room_host* host, const answer& done) {
     host->query([this, asked, done, host = host->shared_from_this()](room_queries& room) {
         auto store = [this, asked, done, host, issued = room.state().cards().totals().issued] {
-            done(store_roster(rooms_, *host, asked, issued));
+            const stored_roster stored = store_roster(rooms_, *host, asked, issued);
+            if (!stored.checked_in) return done(stored.response);
+            log_check_ins(host, *stored.checked_in, [done, response = stored.response] { done(response); });
         };
         if (!uploads_.take(host->code(), std::move(store))) done(error(429, "too-many-messages", asked));
     });

@@ -1,5 +1,6 @@
 #include "server/core/frames.hpp"
 
+#include "server/core/attendance_view.hpp"
 #include "server/core/item_deltas.hpp"
 #include "server/core/project_frames.hpp"
 #include "server/core/refusal_text.hpp"
@@ -252,6 +253,8 @@ std::string room_frame(const visible_workshop& of, const presence& here) {
     if (turnout.people) add_number(view, "people", *turnout.people);
     add_number(view, "voted", turnout.voted);
     add_number(view, "here", turnout.here);
+    if (turnout.open_vote) add_json(view, "turnout", turnout_view(*turnout.open_vote).dump());
+    if (turnout.room) add_json(view, "attendance", room_attendance_view(*turnout.room).dump());
     if (!turnout.item.empty()) add_id(view, "item", turnout.item);
     add_flag(view, "saving", turnout.is_saving);
     if (turnout.is_locked) add_flag(view, "locked", true);
@@ -269,6 +272,7 @@ std::string room_frame(const visible_workshop& of, const presence& here) {
         add_number(groups, "voters", group.voters);
         if (group.voted) add_number(groups, "voted", *group.voted);
         if (group.here) add_number(groups, "here", *group.here);
+        if (group.of) add_number(groups, "of", *group.of);
         groups += '}';
     }
     add_json(view, "groups", groups + "]");

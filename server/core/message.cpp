@@ -213,6 +213,7 @@ act_request read_act(const json& from) {
     if (says("text")) a.text = local_text_of(from["text"]);
     if (says("options")) a.texts = texts_of(from, "options");
     if (says("count")) a.count = whole_of(from, "count");
+    if (says("present")) a.present = whole_of(from, "present");
     if (says("base")) a.base = whole_of(from, "base");
     if (says("set")) a.set = canonical_of(from, "set");
     if (says("was")) a.was = canonical_of(from, "was");

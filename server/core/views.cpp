@@ -1,5 +1,7 @@
 #include "server/core/views.hpp"
 
+#include "server/core/attendance_view.hpp"
+
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
@@ -107,7 +109,7 @@ void add_vote_settings(const disclosure::vote_settings& vote, json& view) {
     if (vote.own_params != nullptr) {
         const json own = json::parse(*vote.own_params);
         view["own_rules"] = json::object();
-        for (const char* name : {"eligible", "quorum"})
+        for (const char* name : {"eligible", "quorum", "quorum_rule"})
             if (own.contains(name)) view["own_rules"][name] = own[name];
         if (vote.has_own_secrecy) view["own_rules"]["secrecy"] = to_text(vote.ballots);
     }
@@ -339,6 +341,8 @@ std::string tally_view(const visible_round& round, const result_finder& results,
     const disclosure::visible_tally tally = round.tally(results);
     json view{{"type", "tally"}, {"item", round.item_id()}, {"round", round.number()}, {"entry", round.last_entry()},
         {"ballots", tally.ballots}, {"voters", round.voters()}};
+    if (!is_participant(round.reader()) || round.status() == item_status::closed)
+        view["attendance"] = attendance_view(round, tally.ballots);
     if (tally.by_channel) tell_channels(*tally.by_channel, view);
     if (tally.since_freeze) view["since"] = *tally.since_freeze;
     if (tally.needs) view["needs"] = *tally.needs;
@@ -357,6 +361,7 @@ std::string results_view(const visible_workshop& of, const result_finder& result
             if (!round.shows_results()) continue;
             json view = round_view(round);
             view["voters"] = round.voters();
+            view["attendance"] = attendance_view(round, round.summary().ballots);
             const auto shown = round.listed_result(results);
             rounds.append(rounds.empty() ? "[" : ",").append(shown ? with_result(view, *shown) : view.dump());
         }

@@ -11,9 +11,7 @@ namespace sawt::disclosure {
 namespace {
 
 bool has_missed_quorum(const vote_round& round) {
-    const electorate& entitled = round.box->entitled();
-    return entitled.eligible && entitled.quorum &&
-        rational(round.box->cast().ballots) < *entitled.quorum * *entitled.eligible;
+    return round.box->cast().ballots < round.box->entitled().quorum_ballots().value_or(0);
 }
 
 }  // namespace

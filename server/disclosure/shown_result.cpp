@@ -229,8 +229,17 @@ json groups_view(
     const attendance could = of.could_vote(it, round);
     const terms_limit of_each =
         round.status == item_status::open ? terms_limit{.bytes = groups_bytes_while_open / groups.size()} : on_phones;
+    // This view is cached until the next ballot, so the totals of an open round would go out of date.
+    people_by_group people =
+        round.status == item_status::closed ? attendance_by_group(of, it, round) : people_by_group{};
     json all = json::array();
-    for (const group_outcome& group : groups) all.push_back(group_view(of, it, could, group, of_each));
+    for (const group_outcome& group : groups) {
+        all.push_back(group_view(of, it, could, group, of_each));
+        if (people.empty()) continue;
+        std::uint64_t total = 0;
+        for (const std::string& id : group.groups) total += people[id];
+        all.back()["of"] = total;
+    }
     return all;
 }
 

@@ -80,6 +80,11 @@ std::vector<std::pair<std::string, std::string>> visible_round::edited_wordings(
     return item_->wordings_edited_since(*round_);
 }
 
+std::optional<closing_advice> visible_round::closing() const {
+    if (!is_staff(who_) || round_->status == item_status::closed) return std::nullopt;
+    return advice_on_closing(*state_, *item_);
+}
+
 std::vector<notice> visible_round::notices() const {
     return notices_of(*state_, *item_, *round_, is_staff(who_) ? notice_audience::staff : notice_audience::room);
 }

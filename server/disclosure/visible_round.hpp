@@ -2,6 +2,7 @@
 #pragma once
 
 #include "server/disclosure/audience.hpp"
+#include "server/disclosure/closing_advice.hpp"
 #include "server/disclosure/round_description.hpp"
 #include "server/disclosure/shown_result.hpp"
 
@@ -71,6 +72,8 @@ public:
     bool is_revealed() const { return round_->revealed; }
     std::uint64_t voters() const { return state_->could_vote(*item_, *round_).all; }
     turnout_basis basis() const { return turnout_of(*state_, *item_, *round_).basis; }
+    round_attendance attendance() const { return attendance_in(*state_, *item_, *round_); }
+    std::optional<closing_advice> closing() const;  // for the staff, until the round closes
     std::vector<notice> notices() const;
 
     // The ids of the working groups' projects that the room has voted on, such as "3-1", each with the group's own id.

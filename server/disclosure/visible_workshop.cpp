@@ -49,6 +49,7 @@ std::vector<group_turnout> turnout_by_group(const workshop& state, const item_st
     std::vector<group_turnout> all;
     const auto with_paper = vote == nullptr ? std::nullopt : present_with_paper(state, *vote);
     const auto cards = card_limit(state, vote);
+    const people_by_group people = vote == nullptr ? people_by_group{} : attendance_by_group(state, *vote, vote->now());
     for (const stakeholder_group& group : state.plan().groups) {
         group_turnout one{group.id, count_of_group(here.by_group, group.id), state.voters_of(group.id)};
         if (vote == nullptr) {
@@ -60,9 +61,27 @@ std::vector<group_turnout> turnout_by_group(const workshop& state, const item_st
             if (with_paper && (vote->now().paper == paper_mode::only || *one.here > with_paper->of(group.id)))
                 one.here = with_paper->of(group.id);
         }
+        if (!people.empty()) one.of = count_of_group(people, group.id);
         all.push_back(one);
     }
     return all;
+}
+
+// `vote` may be null. A tablet that waits for its next user cannot be told from a phone, so it leaves no hint.
+std::uint64_t phones_not_connected(const workshop& state, const item_state* vote, const presence& here) {
+    if (vote == nullptr || is_by_tables(vote->plan) || !state.tablet_voters().empty()) return 0;
+    const vote_round& round = vote->now();
+    if (round.status != item_status::open || round.paper == paper_mode::only || state.plan().rules.self_paced) return 0;
+    const std::uint64_t accounted_for = round.by_channel().phone + round.excluded.size() + here.missing;
+    return state.voters() - std::min(state.voters(), accounted_for);
+}
+
+room_attendance attendance_of_room(const workshop& state, const item_state* vote, const presence& here) {
+    room_attendance room{count_people(state), recorded_people(state)};
+    if (room.of.source == attendance_source::head_count) room.counted_at = state.head_count().entered_at;
+    room.arrived = arrivals_since_head_count(state);
+    room.not_connected = phones_not_connected(state, vote, here);
+    return room;
 }
 
 void remove_private_details(strategy_plan& plan) {
@@ -153,6 +172,8 @@ visible_turnout visible_workshop::turnout(const presence& here) const {
             turnout.here = vote->now().paper == paper_mode::only ? most : std::min(turnout.here, most);
         }
     }
+    if (is_participant(who_) && vote != nullptr && vote->now().status == item_status::open)
+        turnout.open_vote = attendance_in(*state_, *vote, vote->now());
     if (is_screen(who_)) turnout.shown_ms = here.shown_ms;
     if (is_team(who_)) turnout.work = here.work;
     if (!is_presenter(who_)) return turnout;
@@ -162,6 +183,7 @@ visible_turnout visible_workshop::turnout(const presence& here) const {
         turnout.people = people;
     if (!is_staff(who_)) return turnout;
     turnout.details = &here;
+    turnout.room = attendance_of_room(*state_, vote, here);
     turnout.groups = turnout_by_group(*state_, vote, here);
     return turnout;
 }

@@ -70,6 +70,16 @@ struct group_turnout {
     std::uint64_t voters = 0;
     std::optional<std::uint64_t> voted{};  // not in a secret vote
     std::optional<std::uint64_t> here{};
+    std::optional<std::uint64_t> of{};  // its part of the attendance, if that is known
+};
+
+// The people in the room now, apart from any vote.
+struct room_attendance {
+    people_count of;
+    std::uint64_t recorded = 0;       // see recorded_people
+    utc_seconds counted_at = 0;       // when the head count was entered; 0 if unknown
+    std::uint64_t arrived = 0;        // see arrivals_since_head_count
+    std::uint64_t not_connected = 0;  // phones without a ballot in the open vote on the projector
 };
 
 // Attendance, and turnout in the current round of the vote on the projector.
@@ -88,6 +98,10 @@ struct visible_turnout {
     std::vector<group_turnout> groups;      // staff only
     std::optional<std::uint64_t> people{};  // presenters only; the recorded attendance, if it is not `voters`
     std::vector<work_report> work{};        // for the staff and assistants
+
+    // Participants get no tally of a hidden vote, so they get the attendance of the open vote on the projector here.
+    std::optional<round_attendance> open_vote{};
+    std::optional<room_attendance> room{};  // staff only
 };
 
 // Never with its author.

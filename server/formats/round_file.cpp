@@ -114,7 +114,7 @@ private:
         json in_force = parameters_in_force(vote_in_round(vote_, round_));
         if (const auto eligible = round_.box->entitled().eligible) in_force["eligible"] = *eligible;
         for (const auto& [name, value] : in_force.items()) {
-            const bool is_turnout = name == "eligible" || name == "quorum";
+            const bool is_turnout = name == "eligible" || name.starts_with("quorum");
             if (value.is_null() || name.starts_with("group_") || (is_turnout && is_weighted_)) continue;
             if (name == "low" || name == "high") continue;  // labels, which no count needs
             const bool is_shared = is_turnout || name == "seats" || name == "budget" || name == "costs";

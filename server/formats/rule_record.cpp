@@ -79,7 +79,7 @@ void rule_record::apply_to(election& into) const {
     into.unknown_rule.clear();
     into.method_params = json::object();
     for (const auto& [name, value] : record_->at("params").items()) {
-        const bool is_shared = name == "seats" || name == "eligible" || name == "quorum";
+        const bool is_shared = name == "seats" || name == "eligible" || name.starts_with("quorum");
         (is_shared ? into.shared_params : into.method_params)[name] = value;
     }
     into.unlisted_line = line_;

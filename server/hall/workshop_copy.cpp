@@ -49,7 +49,8 @@ std::string agenda_for_copy(const workshop& source, const copy_request& wanted) 
         file.update({{"sample", true}, {"rehearsal_of", source.code()}});
         if (file.contains("settings")) file["settings"].erase("admission");  // simulated participants have no cards
         // Without a number of members, the quorum is a share of those cards.
-        if (file.contains("meeting") && !file["meeting"].contains("members")) file["meeting"].erase("quorum");
+        if (file.contains("meeting") && !file["meeting"].contains("members"))
+            for (const char* member : {"quorum", "quorum_rule"}) file["meeting"].erase(member);
     }
     return file.dump();
 }

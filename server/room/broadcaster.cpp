@@ -45,6 +45,7 @@ void broadcaster::tell_change(const event& what, const applied& did, std::int64_
     const item_state* on = state_.find(stage.item);
     if (on != nullptr && on->round(stage.round) != nullptr) tell_tally(stage.item, stage.round, true);
     tell_plan();
+    note_attendance();
     rooms_told_[static_cast<std::size_t>(role::voter)].next_ms = 0;  // it may be about another vote now
     room_moved_ = true;
     const auto* done = std::get_if<act>(&what);
@@ -102,6 +103,24 @@ void broadcaster::tell_tally(const std::string& item, round_number number, bool 
     }
 }
 
+// A tally carries its round's attendance, so it is sent again when people join or are counted. A waiting round needs
+// that only for its quorum, its majority or the projector.
+void broadcaster::note_attendance() {
+    const people_count people = count_people(state_);
+    const other_channels used = channels_in_use(state_);
+    const decltype(attendance_noted_) now{static_cast<std::uint64_t>(people.source), people.total,
+        disclosure::arrivals_since_head_count(state_), state_.cards().totals().valid(),
+        state_.cards().totals().on_paper, used.paper, used.tablet, used.hands};
+    if (std::exchange(attendance_noted_, now) == now) return;
+    for (const auto& it : state_.items()) {
+        if (it->rounds.empty() || it->now().status == item_status::closed) continue;
+        const bool is_formal =
+            it->now().box->entitled().quorum || it->plan.params.find("majority_of") != std::string::npos;
+        if (it->now().status == item_status::open || is_formal || it->plan.id == state_.stage().item)
+            moved_.emplace(it->plan.id, it->now().number);
+    }
+}
+
 // While the plan is on the wall, it is told anew whenever something has happened.
 void broadcaster::tell_plan() {
     if (state_.stage().view != stage_view::plan || planned_ == state_.last()) return;
@@ -117,6 +136,7 @@ void broadcaster::tell_room(std::int64_t now_ms, bool at_once) {
     if (now_ms - full_noted_ms_ > full_ms) members_.here().full.reset();
     members_.watch();
     members_.count_cut_off();
+    note_attendance();
     const auto last = last_ballots_.find(members_.watched());
     members_.here().last_ballot_ms = last == last_ballots_.end() ? 0 : last->second;
     room_moved_ = false;

@@ -44,6 +44,7 @@ public:
 private:
     core::visible_workshop visible_to(core::role to) const { return {state_, core::audience_of(to)}; }
     bool has_moved(const std::string& item, round_number round);
+    void note_attendance();
     void tell_plan();
     void tell_projects(const std::string& item, round_number number);
     void tell_table(const event& what, const applied& did);
@@ -63,7 +64,8 @@ private:
     std::pair<std::string, round_number> newest_moved_;  // since the last tick; it is in the set below
     std::set<std::pair<std::string, round_number>> moved_;
     bool room_moved_ = false;
-    entry_number planned_ = 0;  // the entry that the plan was told at last
+    std::array<std::uint64_t, 8> attendance_noted_{};  // what the attendance of an unclosed round depends on
+    entry_number planned_ = 0;                         // the entry that the plan was told at last
 
     // What each role was told of the room, when it may be told again, and when its next sign of life is due.
     struct told_room {

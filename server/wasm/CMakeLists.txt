@@ -50,7 +50,7 @@ add_custom_command(OUTPUT ${words}/explanations.cpp ${words}/languages.inc ${wor
 
 file(GLOB policy CONFIGURE_DEPENDS ${top}/server/disclosure/*.cpp)
 list(APPEND sources ${policy})
-set(others ${words}/explanations.cpp ${top}/server/core/views.cpp stand_ins/sha256.cpp stand_ins/sodium.cpp stand_ins/utf8proc.cpp)
+set(others ${words}/explanations.cpp ${top}/server/core/views.cpp ${top}/server/core/attendance_view.cpp stand_ins/sha256.cpp stand_ins/sodium.cpp stand_ins/utf8proc.cpp)
 add_executable(record record.cpp ${sources} ${others} ${words}/languages.inc ${tables}/unicode_tables.inc)
 target_include_directories(record PRIVATE stand_ins ${tables} ${words} ${headers} ${top}/include ${top})
 # Exceptions of the engine itself: a line that is no entry is told by one, and the page must live on.

@@ -8,7 +8,7 @@ const GENERATIONS_MAX = 20;
 
 /** @typedef {import('./replay.js').Context} Context */
 /** @typedef {import('./replay.js').Item} Item */
-/** @typedef {{group: string, generation: number, revoked: boolean, holder: string, was_claimed: boolean, is_on_paper?: boolean, mode_changed?: number, was_marked_unused?: boolean}} Card `holder` is '' for nobody */
+/** @typedef {{group: string, generation: number, revoked: boolean, holder: string, was_claimed: boolean, is_on_paper?: boolean, mode_changed?: number, was_marked_unused?: boolean, is_checked_in?: boolean}} Card `holder` is '' for nobody */
 /** @typedef {{all: Card[], held: Map<string, Card>, claimed: number}} Cards `claimed` counts those that were ever claimed */
 
 /** @returns {Cards} */
@@ -69,6 +69,17 @@ export function changeCards(items, context, entry) {
     if (entry.type !== 'reissue') round.had_cards_changed = true;
     updateEligible(context, item);
   }
+  return null;
+}
+
+/** The command `check_in`. @param {Context} context @param {any} entry @returns {string | null} why it is refused */
+export function checkIn({ has_cards, cards }, { what }) {
+  const isIssued = (/** @type {any} */ number) => Number.isInteger(number) && !!cards.all[number - 1],
+    isList = (/** @type {[string, any]} */ [name, list]) =>
+      ['in', 'out'].includes(name) && Array.isArray(list) && list.every(isIssued);
+  if (!has_cards || what?.constructor !== Object || !Object.entries(what).every(isList)) return 'bad-act';
+  for (const number of what.in ?? []) cards.all[number - 1].is_checked_in = true;
+  for (const number of what.out ?? []) cards.all[number - 1].is_checked_in = false;
   return null;
 }
 

@@ -2,13 +2,14 @@
 
 import { secrecyOf } from '../shared/secrecy.js';
 import { attendanceAtClose, membersOf } from './attendance.js';
-import { changeCards, releaseCards, updateEligible } from './cards.js';
+import { changeCards, checkIn, releaseCards, updateEligible } from './cards.js';
 import { decisionOf, winnersByCount } from './decision.js';
 import { approvingOption } from './figures.js';
 import { orderAtClose, orderAtOpen } from './groups.js';
 import { exclude, turnLock } from './latecomers.js';
 import { applyLimits, limitAnswers } from './limits.js';
-import { followMeeting, nonVotersOf } from './meeting.js';
+import { canBePresent, followMeeting, nonVotersOf } from './meeting.js';
+import { peopleNow } from './people.js';
 import { changePile, setCardMode, setPaperMode, unfinishedPiles, waitsForPapers } from './piles.js';
 import { correctProject } from './projects.js';
 import { arrangeResponses, hideResponse } from './responses.js';
@@ -48,9 +49,11 @@ export function act(book, context, entry, code) {
   if (entry.type === 'archive' || entry.type === 'unarchive') return archive(book, context, entry.type === 'archive');
   if (['cards', 'reissue', 'revoke'].includes(entry.type)) return changeCards(book.items.values(), context, entry);
   if (entry.type === 'card_mode') return setCardMode([...book.items.values()], context, entry);
+  if (entry.type === 'check_in') return checkIn(context, entry);
   const item = book.items.get(entry.item);
   if (!item) return 'unknown-item';
   const round = item.rounds[item.rounds.length - 1],
+    confirmed = entry.type === 'close' ? entry.present : undefined,
     close = (/** @type {Round} */ one) => {
       if (one.status === 'closed') return;
       for (const pile of unfinishedPiles(one)) pile.state = 'withdrawn';
@@ -62,7 +65,8 @@ export function act(book, context, entry, code) {
         attendance: attendanceAtClose(context, one, entry.voters),
         cut_off: entry.voters?.cut_off,
       });
-      one.non_voters = nonVotersOf(context, one);
+      one.people = peopleNow(book.items.values(), context, confirmed);
+      one.non_voters = nonVotersOf(context, one, confirmed);
       if (one.earlier_winners)
         one.has_other_winners = new Set([...one.earlier_winners, winnersByCount(item, one)]).size > 1;
       if (one.sealed) prepareOpening(one, item.params.reasons ? 1 : context.limit);
@@ -107,6 +111,7 @@ export function act(book, context, entry, code) {
       if (item.kind !== 'vote') return 'not-a-vote';
       if (entry.by === 'countdown' && waitsForPapers(context, item, round)) return 'not-allowed';
       if (round.status === 'waiting') return 'not-open';
+      if (round.status === 'open' && confirmed !== undefined && !canBePresent(item, round, confirmed)) return 'bad-act';
       close(round);
       return null;
     case 'round':

@@ -6,7 +6,7 @@ import { METHODS } from '../shared/question_types.js';
 import { termHash } from '../shared/term_of.js';
 import { decimalsFor, own } from './numbers.js';
 import { describeRound, votesOf } from './results.js';
-import { ballotsOf } from './round.js';
+import { ballotsOf, total } from './round.js';
 import { isHidden } from './sealed.js';
 
 /** @typedef {import('./replay.js').Item} Item */
@@ -206,6 +206,11 @@ function compareRound(item, round, mine, shown, check) {
   check('void', mine.void !== undefined, shown.void !== undefined);
   check('void_options', Object.keys(mine.void_options).sort(), Object.keys(shown.void_options ?? {}).sort());
   compareNotices(mine, shown, check);
+  // Results of releases before 0.8 have no attendance.
+  const has_attendance = mine.status !== 'waiting' && (!!shown.attendance || (!!shown.is_displayed && !!mine.check));
+  if (has_attendance)
+    for (const name of /** @type {const} */ (['voted', 'of', 'source', 'exceeded']))
+      check('attendance', mine.attendance[name], shown.attendance?.[name]);
   if (!mine.result || !shown.result) {
     if (round.status !== 'waiting') check('result', !!mine.result, !!shown.result);
     return;
@@ -224,6 +229,9 @@ function compareRound(item, round, mine, shown, check) {
     const checkGroup = (what, log, value, place) => check(what, log, value, { ...place, group: group.id });
     checkGroup('ballots', group.ballots, other.ballots);
     checkGroup('voters', group.voters, other.voters);
+    const people = mine.status === 'closed' ? mine.attendance.groups : undefined;
+    if (has_attendance)
+      checkGroup('attendance', people && total(listsOf([group])[0].map((id) => people.get(id) ?? 0)), other.of);
     compareResult(round, group.result, other.result ?? {}, checkGroup);
     compareGroupFigures(item, group.figures, other.figures ?? [], checkGroup);
   }

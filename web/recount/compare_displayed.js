@@ -82,7 +82,7 @@ const voteDifferences = (item, vote) =>
  * @param {import('./replay.js').Round} round @param {Members} listed in the results route @param {DisplayedVote['rounds'][0]} displayed
  */
 function roundDifferences(round, listed, { record, tally }) {
-  const in_tally = ['voters', 'result', 'sheet', 'groups', 'explained'],
+  const in_tally = ['voters', 'attendance', 'result', 'sheet', 'groups', 'explained'],
     of_tally = Object.fromEntries([...in_tally, 'round', 'ballots', 'channels'].map((name) => [name, listed[name]]));
   // Once a round is sorted, the page displays the topics of its result instead.
   const stacks = round.is_sorted ? record.stacks : round.topics.map(({ terms }) => terms);

@@ -142,7 +142,9 @@ function decide(item, round, result) {
   if (!decides(item)) return { is: 'opinion' };
   if (turnout.quorum_met === false) {
     const eligible = exact(eligibleOf(item, round)),
-      needed = -zero.minus(eligible.times(exact(rulesIn(item, round).quorum))).floor();
+      { quorum, quorum_rule } = rulesIn(item, round),
+      share = eligible.times(exact(quorum)),
+      needed = quorum_rule === 'more_than' ? share.floor() + 1n : -zero.minus(share).floor();
     return { is: 'no-quorum', needed: String(needed), best: turnout.ballots, of: String(eligible) };
   }
   return item.in_favour ? decideMotion(item, item.in_favour, round, result) : decideSelection(item, round, result);

@@ -33,6 +33,7 @@ export function exclude(item, entry, limit) {
     round.since = entry.since;
   }
   round.excluded = without;
+  round.excluded_since = entry.since;
   forgetCount(round);
   return null;
 }

@@ -31,7 +31,9 @@ const NAME_BYTES_MAX = 320;
  * @property {number} superseded ballots that the same voter replaced
  * @property {number} refused ballots that the server refused before they reached the log
  * @property {import('./attendance.js').Attendance} [attendance] who could vote, fixed when it was closed
- * @property {{eligible?: number | 'cards', quorum?: string | number}} [rules] in force, if the meeting has rules
+ * @property {import('./people.js').People} [people] the total of its attendance, fixed when it was closed
+ * @property {number} [excluded_since] the entry from which those who joined are excluded
+ * @property {{eligible?: number | 'cards', quorum?: string | number, quorum_rule?: string}} [rules] in force, if the meeting has rules
  * @property {number} [non_voters] present at the close, but without a ballot
  * @property {number} [eligible] how many were entitled to vote, where the voting cards decide that
  * @property {number} [cards_present] voting cards that had been claimed when it closed

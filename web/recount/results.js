@@ -1,5 +1,6 @@
 // The results that a replayed log gives, in the layout of the server's results route.
 
+import { attendanceIn } from './people.js';
 import { attendanceOf, turnoutBasis } from './attendance.js';
 import { HEAD_TO_HEAD_OPTIONS_MAX } from '../shared/chart_layout.js';
 import { officialRound } from './commands.js';
@@ -95,6 +96,7 @@ export function describeRound(book, item, round) {
     excluded: round.excluded.size,
     refused: round.refused,
     voters: present.all,
+    attendance: attendanceIn(book, item, round),
     basis: turnoutBasis(book.context, item, round),
     notices: noticesOf(book, item, round),
     ...(isHidden(item, round) ? {} : describeResult(book, item, round, present.groups)),

@@ -116,7 +116,11 @@ export function countRound(item, round, groups, changes) {
   const ballots = groups ? ballotsOfGroups(item, round, groups) : distinctBallots(round),
     scope = groups
       ? { group_weights: {}, group_mode: 'multiplier' }
-      : { eligible: eligibleOf(item, round), quorum: rulesIn(item, round).quorum },
+      : {
+          eligible: eligibleOf(item, round),
+          quorum: rulesIn(item, round).quorum,
+          quorum_rule: rulesIn(item, round).quorum_rule,
+        },
     result = count(
       fileOf(item, ballots, {
         ...scope,

@@ -52,5 +52,6 @@ export function excludeSealed(round, { since }, without) {
   if (round.status !== 'open' || (since === undefined ? round.excluded.size : without.size) === 0) return 'bad-act';
   if ([...without].some((voter) => !round.sealed?.has(voter))) return 'bad-act';
   round.excluded = without;
+  round.excluded_since = since;
   return null;
 }

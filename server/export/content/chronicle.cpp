@@ -97,14 +97,14 @@ std::string_view chronicle::holder_of(std::uint32_t card) const {
 std::uint64_t chronicle::checked_in_without_card() const {
     std::uint64_t people = 0;
     for (const auto& [number, holder] : card_holders_)
-        if (const voting_card* card = state_.cards().find(number);
-            holder.is_checked_in && card != nullptr && card->claimed_at == 0 && !card->is_on_paper)
+        if (const voting_card* card = state_.cards().find(number); holder.is_checked_in && card != nullptr &&
+            card->claimed_at == 0 && !card->is_on_paper && !card->is_checked_in)
             ++people;
     // A paper-only round has counted some of them already.
     const std::uint64_t recorded = attendance_of(state_).recorded;
     const auto& cards = state_.cards().all();
     const auto used = static_cast<std::uint64_t>(std::count_if(cards.begin(), cards.end(),
-        [](const voting_card& card) { return card.was_ever_claimed() || card.is_on_paper; }));
+        [](const voting_card& card) { return card.was_ever_claimed() || card.is_on_paper || card.is_checked_in; }));
     const std::uint64_t on_paper = state_.has_cards() ? recorded - std::min(recorded, used) : 0;
     return people - std::min(people, on_paper);
 }

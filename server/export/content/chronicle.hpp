@@ -79,7 +79,7 @@ public:
 
     // Optional; may be called at any time.
     void set_card_holders(card_holders holders) { card_holders_ = std::move(holders); }
-    std::uint64_t checked_in_without_card() const;         // ticked as present, and their card was never claimed
+    std::uint64_t checked_in_without_card() const;         // ticked as present on the list, which the log does not know
     std::uint64_t present_by_proxy() const;                // members with a proxy whose card was used or ticked
     std::string_view holder_of(std::uint32_t card) const;  // "" if it has no listed name
 

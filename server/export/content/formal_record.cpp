@@ -13,13 +13,9 @@ namespace sawt::exporting::content {
 namespace {
 
 // The ballots that a closed decision needed; nothing if it had no quorum.
-std::optional<rational> ballots_for_quorum(const decision& of) {
+std::optional<std::uint64_t> ballots_for_quorum(const decision& of) {
     const bool is_decided = of.status == item_status::closed && !of.is_annulled && decides(of.plan);
-    if (!is_decided || of.plan.params.find(R"("quorum")") == std::string::npos) return std::nullopt;
-    const auto quorum = number_in(at(parameters_in_force(of.plan), {"quorum"}));
-    if (!quorum) return std::nullopt;
-    const rational exact = *quorum * of.voters;
-    return rational((numerator(exact) + denominator(exact) - 1) / denominator(exact));
+    return is_decided ? of.attendance.quorum : std::nullopt;
 }
 
 std::string voting_period_text(const voice& in, utc_seconds from, utc_seconds to) {

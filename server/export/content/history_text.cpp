@@ -1,6 +1,7 @@
 #include "server/export/content/history_text.hpp"
 
 #include "server/export/html.hpp"
+#include "server/export/content/formal_record.hpp"
 #include "server/export/content/participation_text.hpp"
 #include "server/export/content/sheet_text.hpp"
 #include "server/export/content/strategy_parts.hpp"
@@ -161,6 +162,27 @@ std::vector<std::string> round_results(const voice& in, const minutes& told, con
     return lines;
 }
 
+// Formal minutes give the figures of a decision's other rounds, annulled ones too. They omit those that differ from the
+// reported round by one secret ballot.
+std::vector<std::string> other_round_figures(const voice& in, const minutes& told, const decision& of) {
+    std::vector<std::string> lines;
+    if (!decides(of.plan) || !content::is_formal_meeting(told)) return lines;
+    for (const decision& other : told.decisions) {
+        if (other.plan.id != of.plan.id || other.round == of.round) continue;
+        const bool differs_by_one = other.ballots + 1 == of.ballots || of.ballots + 1 == other.ballots;
+        if (other.status != item_status::closed || !other.has_result()) continue;
+        if (of.plan.ballots == secrecy::secret && differs_by_one) continue;
+        const bool verdict_has_votes = !of.plan.in_favour.empty() && !other.is_void();
+        std::vector<std::string> facts{other.is_void() ? "" : verdict_text(in, other),
+            verdict_has_votes ? "" : foremost(in, other, other.plan.options.size()),
+            content::facts_line(in, other, content::facts_for::round)};
+        std::erase(facts, "");
+        const std::string name = round_text(in, other);
+        lines.push_back(in(words::pair, other.is_void() ? in(words::void_mark, name) : name, joined(facts, " · ")));
+    }
+    return lines;
+}
+
 }  // namespace
 
 std::vector<history_line> history_of(const voice& in, const minutes& told) {
@@ -185,6 +207,7 @@ std::vector<std::string> related_results(
     std::vector<std::string> lines;
     for (const history_line& line : history)
         if (line.vote == &of && line.kind == "runoff" && !of.decided.runoffs.empty()) lines.push_back(line.text);
+    std::ranges::move(other_round_figures(in, told, of), std::back_inserter(lines));
     std::ranges::move(round_results(in, told, of), std::back_inserter(lines));
     return lines;
 }

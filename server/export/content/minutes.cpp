@@ -32,7 +32,7 @@ std::vector<group_cut> cuts_of(const item& vote, const std::string& shown) {
             cut.merged = merged->get<std::vector<std::string>>();
         cut.ballots = group.at("ballots").get<std::uint64_t>();
         cut.answers = group.at("result").at("turnout").at("counted").get<std::uint64_t>();
-        cut.voters = group.at("voters").get<std::uint64_t>();
+        cut.voters = group.value("of", std::uint64_t{0});
         if (!vote.option_ids.empty()) cut.figures = group_figures(vote, group.at("result"));
         cuts.push_back(std::move(cut));
     }
@@ -92,15 +92,13 @@ decision decision_of(const chronicle& of, const item_state& it, const vote_round
     told.role = role_of(of.state(), it);
     told.notices = notices_of(of.state(), it, round, notice_audience::documents);
     told.check = round.check;
-    const round_turnout cast = turnout_of(of.state(), it, round);
-    told.ballots = cast.ballots;
-    told.by_channel = cast.by_channel;
+    told.attendance = attendance_in(of.state(), it, round);
+    told.ballots = told.attendance.voted;
+    told.by_channel = round.by_channel();
     if (round.paper == paper_mode::only) {  // the tablet's form only served to type the papers
         told.by_channel.paper += told.by_channel.tablet;
         told.by_channel.tablet = 0;
     }
-    told.voters = cast.voters;
-    told.basis = cast.basis;
     told.refused = refused_in(of, it.plan, round);
     told.result = json::parse(shown.result);
     told.decided = verdict_on(it.plan, round, counted);

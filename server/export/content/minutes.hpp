@@ -35,7 +35,7 @@ struct group_cut {
     std::string id;
     std::vector<std::string> merged;
     std::uint64_t ballots = 0;
-    std::uint64_t voters = 0;           // who could vote; of a closed round as it was at the close
+    std::uint64_t voters = 0;           // its part of the attendance; 0 if that is unknown
     std::vector<group_figure> figures;  // in ballot-paper order; empty where only turnout is told
     std::uint64_t answers = 0;          // the ballots that are neither blank nor invalid
 };
@@ -72,8 +72,7 @@ struct decision {
     std::string check;
     std::uint64_t ballots = 0;
     channels by_channel;
-    std::uint64_t voters = 0;  // who could vote; of a closed round as it was at the close
-    turnout_basis basis = turnout_basis::present;
+    round_attendance attendance;
     refusals refused;       // ballots that did not count, by reason (sawt/refusal.hpp)
     nlohmann::json result;  // R of the protocol
     verdict decided;

@@ -6,24 +6,15 @@
 
 namespace sawt::exporting::content {
 
-namespace {
-
-std::string most_at_decision_text(const voice& in, const workshop_attendance& attendance) {
-    return in(words::pair, in(words::attendance_most), in.number(attendance.most_at_decision));
-}
-
-}  // namespace
-
 std::string attendance_figure(const voice& in, const workshop_attendance& attendance) {
     constexpr std::array bases{words::attendance_devices, words::attendance_hands, words::attendance_cards,
         words::attendance_head_count, words::attendance_paper};
     return in.number(attendance.people) + " (" + std::string(in(bases.at(static_cast<std::size_t>(attendance.basis)))) +
-        ")" + (attendance.most_at_decision == 0 ? "" : " · " + most_at_decision_text(in, attendance));
+        ")";
 }
 
 std::string attendance_sentences(const voice& in, const workshop_attendance& attendance, utc_seconds day) {
     std::string met = in(words::summary_met, rational(attendance.people), in.date(day));
-    if (attendance.most_at_decision > 0) return met + " (" + most_at_decision_text(in, attendance) + ")";
     if (attendance.basis == attendance_basis::cards || attendance.basis == attendance_basis::head_count) return met;
     if (attendance.basis == attendance_basis::devices_and_paper)
         return met + " " + std::string(in(words::summary_by_paper));
@@ -53,8 +44,12 @@ std::string groups_basis_text(const voice& in, const workshop_attendance& attend
     return attendance.people > attendance.recorded ? basis : basis + " " + std::string(in(words::attendance_fewer));
 }
 
+std::string out_of_text(const voice& in, std::uint64_t ballots, std::uint64_t total) {
+    return total == 0 ? in.number(ballots) : in(words::n_of_m, in.number(ballots), in.number(total));
+}
+
 std::string ballots_text(const voice& in, const decision& of) {
-    return of.voters == 0 ? in.number(of.ballots) : in(words::n_of_m, in.number(of.ballots), in.number(of.voters));
+    return out_of_text(in, of.ballots, of.attendance.of.total);
 }
 
 std::string abstentions_text(const voice& in, const decision& of) {
@@ -63,16 +58,23 @@ std::string abstentions_text(const voice& in, const decision& of) {
 }
 
 std::string turnout_text(const voice& in, const decision& of) {
-    if (of.voters == 0) return ballots_text(in, of);
-    return ballots_text(in, of) + " (" + in.percent(turnout_percent(of.plan, of.ballots, of.voters)) + ")";
+    const std::uint64_t total = of.attendance.of.total;
+    if (total == 0) return ballots_text(in, of);
+    return ballots_text(in, of) + " (" + in.percent(turnout_percent(of.plan, of.ballots, total)) + ")";
 }
 
-std::string_view turnout_basis_text(const voice& in, const decision& of) {
-    if (of.basis == turnout_basis::present && of.by_channel.paper > 0) return in(words::basis_present_paper);
-    if (of.basis == turnout_basis::present && of.by_channel.hands > 0) return in(words::basis_present_hands);
-    constexpr std::array bases{
-        words::basis_present, words::basis_joined, words::basis_eligible, words::basis_cards, words::basis_groups};
-    return in(bases.at(static_cast<std::size_t>(of.basis)));
+std::string turnout_basis_text(const voice& in, const decision& of) {
+    if (of.attendance.exceeded) return in(words::basis_exceeded, in.number(*of.attendance.exceeded));
+    if (of.attendance.of.total == 0) return {};
+    switch (of.attendance.of.source) {
+        case attendance_source::head_count:
+        case attendance_source::checked_in: return std::string(in(words::basis_present));
+        case attendance_source::joined: return std::string(in(words::basis_joined));
+        case attendance_source::eligible: return std::string(in(words::basis_eligible));
+        case attendance_source::working_groups: return std::string(in(words::basis_groups));
+        case attendance_source::none: break;
+    }
+    return {};
 }
 
 std::string channels_text(const voice& in, const channels& by) {

@@ -1,4 +1,5 @@
-// Attendance and turnout (sawt/participation.hpp) in words, each with what it was counted by. Pure.
+// Attendance and turnout (sawt/attendance.hpp, sawt/participation.hpp) in words, each with what it was counted by.
+// Pure.
 #pragma once
 
 #include "server/export/content/minutes.hpp"
@@ -24,7 +25,8 @@ std::string attendance_line(const voice& in, const strategy_record& of, const wo
 // Why the groups do not add up to the head count; "" if they do.
 std::string groups_basis_text(const voice& in, const workshop_attendance& attendance);
 
-// "38 of 40"
+// "38 of 40", or "38" if the total is 0 because nobody knows it.
+std::string out_of_text(const voice& in, std::uint64_t ballots, std::uint64_t total);
 std::string ballots_text(const voice& in, const decision& of);
 
 // "Abstentions (blank): 2"; "" if there were none.
@@ -33,8 +35,8 @@ std::string abstentions_text(const voice& in, const decision& of);
 // "115 of 120 (96%)"
 std::string turnout_text(const voice& in, const decision& of);
 
-// "out of the eligible voters"
-std::string_view turnout_basis_text(const voice& in, const decision& of);
+// "out of those present"; "" if there is no total.
+std::string turnout_basis_text(const voice& in, const decision& of);
 
 // "43 phones · 12 hands · 5 on the tablet"; "" where all came from phones.
 std::string channels_text(const voice& in, const channels& by);

@@ -45,30 +45,37 @@ private:
     }
 
     void add_turnout() {
-        const std::string basis(turnout_basis_text(in_, of_));
+        const std::string basis = turnout_basis_text(in_, of_);
+        const round_attendance& attendance = of_.attendance;
         if (place_ == facts_for::report) {
             add("ballots", words::ballots, turnout_text(in_, of_));
-            return add_phrase("basis", basis);
+            add_phrase("basis", basis);
+        } else {
+            // "14 of 20" needs no explanation on a slide where it counts those present.
+            const bool names_basis = !basis.empty() &&
+                (place_ == facts_for::document || (place_ == facts_for::slide && !attendance.of.is_present()));
+            add("ballots", words::ballots, ballots_text(in_, of_) + (names_basis ? " (" + basis + ")" : ""));
         }
-        // "14 of 20" needs no explanation where it counts the people in the room.
-        const bool is_evident = of_.basis == turnout_basis::present || of_.basis == turnout_basis::joined;
-        const bool names_basis = place_ == facts_for::document || (place_ == facts_for::slide && !is_evident);
-        add("ballots", words::ballots, ballots_text(in_, of_) + (names_basis ? " (" + basis + ")" : ""));
+        const bool has_room = place_ == facts_for::report || place_ == facts_for::document;
+        if (has_room && attendance.members && attendance.of.source != attendance_source::eligible)
+            add("members", words::meeting_members, in_.number(*attendance.members));
     }
 
     void add_answers() {
         const bool are_readable = of_.has_result() || of_.ballots_that_are("empty") > 0;  // else they may be encrypted
         if (place_ == facts_for::vote_log)
-            add_count("counted", words::counted, "counted", true);
+            add_count("counted", of_.is_void() ? words::ballots : words::counted, "counted", true);
         else if (of_.is_in_survey || (asks_for_number(of_.plan) && of_.ballots_that_are("counted") != of_.ballots))
             add_count("answered", words::report_survey_answered, "counted", are_readable);
         if (of_.is_in_survey)
             add_count("skipped", words::report_survey_skipped, "empty", are_readable && place_ == facts_for::report);
         else if (place_ != facts_for::table_cell)  // that column is narrow
             add_count("abstained", words::abstentions, "empty");
+        if (place_ != facts_for::table_cell) add_count("spoiled", words::vote_log_spoiled, "spoiled");
         add_count("invalid", words::invalid, "invalid");
+        const std::uint64_t total = of_.attendance.of.total;
         if (of_.is_in_survey && place_ == facts_for::report)
-            add("not-reached", words::report_not_reached, in_.number(of_.voters - std::min(of_.voters, of_.ballots)));
+            add("not-reached", words::report_not_reached, in_.number(total - std::min(total, of_.ballots)));
     }
 
     void add_sorting() {

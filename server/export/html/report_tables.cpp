@@ -1,6 +1,7 @@
 // The tables of a result: a line for each option, with its picture, its figures, and those of the stakeholder groups
 // beside them where the page is wide enough, else in a table of their own.
 #include "server/export/accent.hpp"
+#include "server/export/content/participation_text.hpp"
 #include "server/export/content/chart_text.hpp"
 #include "server/export/html.hpp"
 #include "server/export/html/pictures.hpp"
@@ -78,7 +79,7 @@ std::vector<column> group_columns(const voice& in, const minutes& told, const de
         if (cut.ballots == 0 || cut.figures.empty()) continue;
         const std::uint64_t people = asks_for_number(of.plan) ? cut.answers : cut.ballots;
         column made{bdi(group_name(in, told.plan, cut.id)) + "<br><small>" +
-                escaped(in(words::n_of_m, in.number(people), in.number(cut.voters))) + "</small>",
+                escaped(content::out_of_text(in, people, cut.voters)) + "</small>",
             "group", {}};
         const auto texts = group_figure_texts(in, of, cut, decimals);
         for (const sheet_row& row : table.rows) {

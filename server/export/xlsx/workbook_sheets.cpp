@@ -99,9 +99,11 @@ void workbook::inside::write_decisions() {
         result.insert(result.begin(), outcome_text(in, one));
         say(joined(result, "\n"), one.stands ? wrapped_strong : wrapped);
         count(one.ballots);
-        count(one.voters);
-        if (one.voters > 0) share(on, row, column, rational(one.ballots, one.voters));
-        ++column;
+        if (const std::uint64_t total = one.attendance.of.total; total > 0) {
+            value(on, row, column, total);
+            share(on, row, column + 1, rational(one.ballots, total));
+        }
+        column += 2;
         say(one.check, strong);
         count(one.round);
         say(one.stands ? "✓" : "");
@@ -122,7 +124,7 @@ void workbook::inside::write_decisions() {
         say(std::string(method_name(in, one.plan)));
         for (const local_text* why : {&one.why.how, &one.why.decided, &one.why.margin, &one.why.tie, &one.why.robust})
             say(in.text(*why));
-        say(std::string(content::turnout_basis_text(in, one)));
+        say(content::turnout_basis_text(in, one));
         say(joined(content::notice_texts(in, one.notices, notice_prominence::details), "\n"));
         worksheet_set_row(on, row, line_height * static_cast<double>(std::min(lines, lines_max)), nullptr);
     }
@@ -290,8 +292,9 @@ void workbook::inside::write_turnout() {
         value(on, row, 2, std::uint64_t{one.round});
         text(on, row, 3, group, as);
         value(on, row, 4, ballots);
+        if (voters == 0) return;
         value(on, row, 5, voters);
-        if (voters > 0) share(on, row, 6, rational(ballots, voters));
+        share(on, row, 6, rational(ballots, voters));
     };
     for (const decision& one : told.decisions) {
         if (one.status == item_status::waiting) continue;
@@ -301,7 +304,7 @@ void workbook::inside::write_turnout() {
                 merged += (merged.empty() ? "" : std::string(in(words::and_))) + group_name(in, told.plan, id);
             write(one, merged.empty() ? name : name + " (" + merged + ")", cut.ballots, cut.voters, plain);
         }
-        write(one, in(words::everyone), one.ballots, one.voters, strong);
+        write(one, in(words::everyone), one.ballots, one.attendance.of.total, strong);
     }
 }
 

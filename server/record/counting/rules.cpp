@@ -19,7 +19,7 @@ struct method {
 };
 
 // Parameters that methods take unless they say otherwise.
-constexpr std::string_view common_params = " seats tie_break eligible quorum group_weights group_mode ";
+constexpr std::string_view common_params = " seats tie_break eligible quorum quorum_rule group_weights group_mode ";
 
 #define SAWT_METHOD(name, ballot, result, unit, has_shares, is_decision, params, without, defaults)                \
     method{{#name, ballot_form::ballot, result_form::result, unit, has_shares, is_decision}, &make_##name, params, \
@@ -154,7 +154,8 @@ nlohmann::json parameters_in_force(std::string_view of_method, const nlohmann::j
         if (!takes_parameter(of_method, name)) return;
         const std::string key(name);
         const json* value = from.find(name);
-        if (value == nullptr && name.starts_with("majority_")) return;  // older releases must read exported files
+        // Older releases must read exported files.
+        if (value == nullptr && (name.starts_with("majority_") || name == "quorum_rule")) return;
         in_force[key] = value ? *value : own.contains(key) ? own[key] : for_all.value(key, json());
     };
     for_each_word(common_params, tell);

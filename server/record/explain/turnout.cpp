@@ -62,9 +62,7 @@ void tell_quorum(const facts& f, telling& t) {
         t.decided.push_back({say::took_part, {of, n, {"share", percent{cast / eligible}}}});
         return;
     }
-    // The least number of ballots that is enough.
-    const rational exact = eligible * *entitled.quorum;
-    const rational needed((numerator(exact) + denominator(exact) - 1) / denominator(exact));
+    const rational needed(entitled.quorum_ballots().value_or(0));
     t.how.push_back({say::quorum_needed, {of, {"needed", needed}}});
     t.decided.push_back({cast >= needed ? say::quorum_met : say::quorum_missed, {of, n, {"needed", needed}}});
 }

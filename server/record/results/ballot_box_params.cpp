@@ -37,6 +37,9 @@ electorate electorate_of(const params& rules) {
     entitled.quorum = rules.share("quorum");
     if (entitled.quorum && !entitled.eligible && !entitled.follows_cards)
         params::refuse("quorum", "needs params.eligible, the number of people entitled to vote");
+    entitled.must_exceed_quorum = rules.one_of("quorum_rule", {"at_least", "more_than"}) == "more_than";
+    if (!entitled.quorum && rules.find("quorum_rule") != nullptr) params::refuse("quorum_rule", "needs params.quorum");
+    if (entitled.must_exceed_quorum && entitled.quorum == 1) params::refuse("quorum_rule", "needs a quorum below 1");
     return entitled;
 }
 
@@ -50,6 +53,14 @@ std::variant<Result, rule_problem> read_with(const Read& read, const nlohmann::j
 }
 
 }  // namespace
+
+std::optional<std::uint64_t> electorate::quorum_ballots() const {
+    if (!eligible || !quorum || *quorum == 0) return std::nullopt;
+    const rational share = *quorum * *eligible;
+    const auto whole =
+        boost::multiprecision::cpp_int(numerator(share) / denominator(share)).convert_to<std::uint64_t>();
+    return denominator(share) == 1 && !must_exceed_quorum ? whole : whole + 1;
+}
 
 std::variant<group_weighting, rule_problem> read_weighting(const nlohmann::json* params) {
     return read_with<group_weighting>(&weighting_of, params);

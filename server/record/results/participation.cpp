@@ -1,7 +1,6 @@
 #include <sawt/participation.hpp>
 
 #include "server/record/results/current_attendance.hpp"
-#include "server/record/state/project_editing.hpp"
 
 #include <sawt/verdict.hpp>
 
@@ -109,15 +108,25 @@ std::uint64_t most_counted_at_decision(const workshop& state) {
     return most;
 }
 
-// Those who attended with a card that was revoked since, or reissued and not claimed again.
-group_sizes former_card_holders(const workshop& state) {
+// The highest number that a closed round gives as present.
+std::uint64_t most_present_in_round(const workshop& state) {
+    std::uint64_t most = 0;
+    for (const auto& it : state.items())
+        for (const vote_round& round : it->rounds)
+            if (round.status == item_status::closed && round.annulled.empty() && round.people_at_close.is_present())
+                most = std::max(most, round.people_at_close.total);
+    return most;
+}
+
+// Those who attended with a card that nobody holds now: it was revoked, reissued, or only checked in.
+group_sizes attendees_without_claim(const workshop& state) {
     group_sizes former;
     if (!state.has_cards()) return former;
     for (const voting_card& card : state.cards().all()) {
         if (!card.holder.empty() || (card.is_on_paper && !card.is_revoked)) continue;
         if (card.was_ever_claimed())
             ++former[state.participants().at(card.earlier_holders.back().first).group];
-        else if (card.is_on_paper)
+        else if (card.is_on_paper || (card.is_checked_in && !card.is_revoked))
             ++former[card.group];
     }
     return former;
@@ -152,11 +161,15 @@ workshop_attendance recorded_attendance(const workshop& state, const group_sizes
 workshop_attendance current_attendance(const workshop& state) { return recorded_attendance(state, {}); }
 
 workshop_attendance attendance_of(const workshop& state) {
-    workshop_attendance all = recorded_attendance(state, former_card_holders(state));
-    if (state.plan().head_count == 0) return all;
-    all.people = state.plan().head_count;
+    workshop_attendance all = recorded_attendance(state, attendees_without_claim(state));
+    const std::uint64_t head_count = state.plan().head_count, most_present = most_present_in_round(state);
+    if (head_count == 0 && most_present <= all.people) return all;
     all.basis = attendance_basis::head_count;
-    if (const std::uint64_t most = most_counted_at_decision(state); most > all.people) all.most_at_decision = most;
+    if (const std::uint64_t most = most_counted_at_decision(state); head_count > 0 && most > head_count)
+        all.most_at_decision = most;
+    // A head count after the last vote is the organisers' figure for the whole workshop, and corrects earlier ones.
+    const bool is_final = head_count > 0 && state.head_count().follows_last_close;
+    all.people = std::max({head_count, all.most_at_decision, is_final ? 0 : most_present});
     return all;
 }
 
@@ -173,12 +186,8 @@ std::optional<attendance> present_with_paper(const workshop& state, const item_s
 }
 
 round_turnout turnout_of(const workshop& state, const item_state& vote, const vote_round& round) {
-    round_turnout cast{round.ballots_told(), state.could_vote(vote, round).all, basis_of_turnout(state, vote, round),
-        round.by_channel()};
-    // A working group has responded if the facilitator typed its projects from paper.
-    if (is_by_tables(vote.plan) && round.paper == paper_mode::only)
-        for (const std::string& table : vote.plan.option_ids)
-            if (last_edit_of_table(round, table) != 0 && !round.ballots.find(voter_of_table(table))) ++cast.ballots;
+    round_turnout cast{attendance_in(state, vote, round).voted, state.could_vote(vote, round).all,
+        basis_of_turnout(state, vote, round), round.by_channel()};
     // Until the close logs an attendance, each use of the tablet would count as one more person.
     if (cast.basis == turnout_basis::joined && !round.could_vote && !state.tablet_voters().empty())
         cast.voters = std::min(cast.voters, std::max(cast.ballots, attendance_of(state).recorded));

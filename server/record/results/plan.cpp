@@ -2,6 +2,7 @@
 
 #include "server/record/counting/exact_json.hpp"
 #include "server/record/counting/params.hpp"
+#include "server/record/results/notice_kinds.hpp"
 #include "server/record/results/plan_priorities.hpp"
 #include "server/record/results/plan_projects.hpp"
 #include "server/record/results/shares.hpp"
@@ -333,8 +334,12 @@ private:
             if (role != item_role::projects && role != item_role::funding &&
                 std::find(priorities.begin(), priorities.end(), it->plan.id) == priorities.end())
                 continue;
-            if (auto notices = notices_of(of_, *it, *round, notice_audience::room); !notices.empty())
-                plan_.notices.push_back({it->plan.id, it->plan.title, std::move(notices)});
+            auto notices = notices_of(of_, *it, *round, notice_audience::room);
+            // The plan has more objectives than its vote had places, so its readers must be told why.
+            if (round->tie_break_adds_places)
+                for (notice& one : notices_of(of_, *it, *round, notice_audience::documents))
+                    if (one.kind == notice_kinds::places_added.name) notices.push_back(std::move(one));
+            if (!notices.empty()) plan_.notices.push_back({it->plan.id, it->plan.title, std::move(notices)});
         }
     }
 

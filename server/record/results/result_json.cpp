@@ -17,9 +17,8 @@ json turnout_json(const turnout& cast, const electorate& entitled) {
     if (cast.spoiled > 0) object["spoiled"] = exact_json(cast.spoiled);
     if (cast.superseded > 0) object["superseded"] = exact_json(cast.superseded);
     if (entitled.eligible) {
-        const rational share(cast.ballots, *entitled.eligible);
-        object["turnout"] = exact_json(share);
-        object["quorum_met"] = share >= entitled.quorum.value_or(0);
+        object["turnout"] = exact_json(rational(cast.ballots, *entitled.eligible));
+        object["quorum_met"] = cast.ballots >= entitled.quorum_ballots().value_or(0);
     }
     return object;
 }

@@ -74,12 +74,11 @@ private:
     bool is_void(std::uint32_t option) const { return round_.annulled_options.contains(id(option)); }
 
     bool misses_quorum() {
-        if (!entitled_.eligible || !entitled_.quorum) return false;
-        const rational eligible = *entitled_.eligible, least = *entitled_.quorum * eligible;
-        if (cast_.ballots >= least) return false;
-        says_.needed = rational((numerator(least) + denominator(least) - 1) / denominator(least));
+        const std::uint64_t needed = entitled_.quorum_ballots().value_or(0);
+        if (cast_.ballots >= needed) return false;
+        says_.needed = rational(needed);
         says_.best = rational(cast_.ballots);
-        says_.of = eligible;
+        says_.of = rational(entitled_.eligible.value_or(0));
         return true;
     }
 

@@ -5,7 +5,7 @@
 namespace sawt {
 
 meeting_rules agenda_file::read_meeting(const node& from, bool has_cards) {
-    from.is_object_of({"members", "quorum", "secrecy", "chair", "secretary"});
+    from.is_object_of({"members", "quorum", "quorum_rule", "secrecy", "chair", "secretary"});
     meeting_rules meeting;
     if (const auto members = from.maybe("members")) meeting.members = members->whole(1, head_count_max);
     if (const auto quorum = from.maybe("quorum")) {
@@ -16,6 +16,11 @@ meeting_rules agenda_file::read_meeting(const node& from, bool has_cards) {
             refuse(quorum->path, problem.problem);
         }
         if (!meeting.members && !has_cards) refuse(quorum->path, "needs meeting.members, or voting cards");
+    }
+    if (const auto rule = from.maybe("quorum_rule")) {
+        meeting.must_exceed_quorum = rule->one_of({"at_least", "more_than"}) == "more_than";
+        if (!meeting.quorum) refuse(rule->path, "needs meeting.quorum");
+        if (meeting.must_exceed_quorum && meeting.quorum == 1) refuse(rule->path, "needs a quorum below 1");
     }
     if (const auto given = from.maybe("secrecy")) {
         const std::string name = given->one_of({"secret", "pseudonymous", "named"});
@@ -31,6 +36,7 @@ nlohmann::json to_json(const meeting_rules& meeting) {
     auto file = nlohmann::json::object();
     if (meeting.members) file["members"] = *meeting.members;
     if (meeting.quorum) file["quorum"] = to_text(*meeting.quorum);
+    if (meeting.must_exceed_quorum) file["quorum_rule"] = "more_than";
     if (meeting.ballots) file["secrecy"] = to_text(*meeting.ballots);
     if (!meeting.chair.empty()) file["chair"] = meeting.chair;
     if (!meeting.secretary.empty()) file["secretary"] = meeting.secretary;

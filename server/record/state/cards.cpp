@@ -1,5 +1,6 @@
 #include <sawt/cards.hpp>
 
+#include "server/record/state/check_in.hpp"
 #include "server/record/state/command_refusal.hpp"
 
 #include <algorithm>
@@ -38,6 +39,10 @@ std::optional<refusal> card_registry::check(const act& command) const {
         if (command.count.value_or(0) <= cards_max - cards_.size()) return std::nullopt;
         return refusal{reason::bad_act, "cards-limit", {}};
     }
+    if (command.what == deed::check_in) {
+        if (read_check_in(command, *this)) return std::nullopt;
+        return malformed_command("what must list issued cards under in and out");
+    }
     const voting_card* card = find(command.card.value_or(0));
     if (card == nullptr) return refuse_command("no-such-card", "card must be the number of an issued card");
     if (command.what == deed::card_mode && command.mode != "paper" && command.mode != "phone")
@@ -59,6 +64,12 @@ std::string card_registry::apply(const act& command, entry_number entry) {
         }
         totals_.issued += count;
         unclaimed_[command.group] += count;
+        return {};
+    }
+    if (command.what == deed::check_in) {
+        const check_in_changes changes = read_check_in(command, *this).value_or(check_in_changes{});
+        for (const std::uint32_t number : changes.checked) cards_[number - 1].is_checked_in = true;
+        for (const std::uint32_t number : changes.unchecked) cards_[number - 1].is_checked_in = false;
         return {};
     }
     voting_card& card = cards_[command.card.value_or(1) - 1];

@@ -11,10 +11,10 @@ namespace command_table {
 using namespace command_flag;
 using target = command_target;
 
-constexpr std::array<command_properties, 53> rows = {{
+constexpr std::array<command_properties, 54> rows = {{
     {"open", " item round ", deed::open, target::vote, 1, "did_open",
         pins_round | changes_group_merging | starts_or_ends_voting},
-    {"close", " item round ", deed::close, target::vote, 1, "did_close", pins_round | starts_or_ends_voting},
+    {"close", " item round present ", deed::close, target::vote, 1, "did_close", pins_round | starts_or_ends_voting},
     {"reveal", " item round ", deed::reveal, target::vote, 1, "did_reveal", keeps_results | resends_tally},
     {"hide", " item round ", deed::hide, target::vote, 1, "did_hide", keeps_results | resends_tally},
     {"show", " item view round option qr page face order lang theme corner question ", deed::show,
@@ -79,6 +79,7 @@ constexpr std::array<command_properties, 53> rows = {{
         pins_round | unreported | for_assistant},
     {"paper", " item round mode ", deed::paper, target::vote, 8, "", pins_round | keeps_results | unreported},
     {"card_mode", " card mode ", deed::card_mode, target::none, 8, "", keeps_results | unreported},
+    {"check_in", "", deed::check_in, target::none, 9, "", keeps_results | unreported | not_from_console},
 }};
 
 constexpr bool is_in_enum_order() {

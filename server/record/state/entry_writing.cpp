@@ -99,6 +99,7 @@ json act_json(const act& a) {
     if (!a.without.empty()) line["without"] = a.without;
     if (!a.texts.empty()) line["options"] = a.texts;
     if (a.count) line["count"] = *a.count;
+    if (a.present) line["present"] = *a.present;
     if (a.sealed) line["sealed"] = true;
     if (a.what == deed::project || a.what == deed::plan || a.what == deed::plan_register) line["base"] = a.base;
     if (!a.set.empty()) line["set"] = json::parse(a.set);

@@ -90,7 +90,14 @@ bool qualifies_majority(const nlohmann::json& item) {
     return given != item.end() && (given->contains("majority_rule") || given->contains("majority_of"));
 }
 
+// In an item's `params`, or in an agenda's `meeting`.
+bool has_quorum_rule(const nlohmann::json& object, const char* member) {
+    const auto rules = object.find(member);
+    return rules != object.end() && rules->contains("quorum_rule");
+}
+
 std::uint32_t format_for_item(const nlohmann::json& item) {
+    if (has_quorum_rule(item, "params")) return 9;
     if (qualifies_majority(item)) return 8;
     if (needs_version_7(item)) return 7;
     if (needs_version_6(item)) return 6;
@@ -117,6 +124,8 @@ std::uint32_t format_for_agenda(const nlohmann::json& file) {
         const auto items = file.find("items");
         return items != file.end() && std::any_of(items->begin(), items->end(), matches);
     };
+    if (has_quorum_rule(file, "meeting")) return 9;
+    if (has_item([](const nlohmann::json& item) { return has_quorum_rule(item, "params"); })) return 9;
     if (file.contains("review_of") || file.contains("meeting")) return 8;
     if (has_item(qualifies_majority)) return 8;
     if (file.contains("head_count")) return 7;
@@ -154,7 +163,7 @@ std::uint32_t format_for_project(const nlohmann::json& set) {
 }
 
 std::uint32_t format_for_closing(const act& command) {
-    if (command.what == deed::annul && command.then) return 9;
+    if (command.present || (command.what == deed::annul && command.then)) return 9;
     return command.voters && command.voters->cut_off > 0 ? 7 : 1;
 }
 

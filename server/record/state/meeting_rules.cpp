@@ -19,7 +19,10 @@ electorate electorate_in_force(const item& vote, const meeting_rules& meeting, b
     electorate entitled = vote.entitled;
     const bool would_count_cards = entitled.follows_cards || (uses_cards && !is_by_tables(vote));
     if (!entitled.eligible && (follows_meeting(vote) || would_count_cards)) entitled.eligible = meeting.members;
-    if (!entitled.quorum && follows_meeting(vote)) entitled.quorum = meeting.quorum;
+    if (!entitled.quorum && follows_meeting(vote)) {
+        entitled.quorum = meeting.quorum;
+        entitled.must_exceed_quorum = meeting.must_exceed_quorum;
+    }
     if (entitled.quorum && *entitled.quorum == 0) entitled.quorum.reset();
     return entitled;
 }
@@ -38,6 +41,8 @@ std::string params_in_round(const item& vote, const vote_round& round) {
     auto all = nlohmann::json::parse(vote.params);
     if (members) all["eligible"] = *members;
     if (!entitled.quorum) all.erase("quorum");
+    all.erase("quorum_rule");
+    if (entitled.quorum && entitled.must_exceed_quorum) all["quorum_rule"] = "more_than";
     if (entitled.quorum && !vote.entitled.quorum) all["quorum"] = exact_json(*entitled.quorum);
     return all.dump();
 }
@@ -47,6 +52,7 @@ item vote_in_round(const item& vote, const vote_round& round) {
     copy.params = params_in_round(vote, round);
     copy.entitled.eligible = round.box->entitled().fixed_number();
     copy.entitled.quorum = round.box->entitled().quorum;
+    copy.entitled.must_exceed_quorum = round.box->entitled().must_exceed_quorum;
     return copy;
 }
 
@@ -71,14 +77,19 @@ void workshop::apply_meeting_rules(item_state& it) {
     vote.batch.reset();
 }
 
+// The number present for a `close` that does not state it, as released programs and timers send it.
+std::uint64_t workshop::present_without_confirmation(const item_state& it) const {
+    if (plan_.head_count > 0) return plan_.head_count;
+    if (!has_cards()) return present_in(it, it.now()).all;
+    return static_cast<std::uint64_t>(std::count_if(cards_.all().begin(), cards_.all().end(),
+        [](const voting_card& card) { return !card.is_revoked && (card.is_on_paper || !card.holder.empty()); }));
+}
+
 // Called at the close. Ballots that are excluded later thus leave the number present too.
-void workshop::count_non_voters(item_state& it) {
+void workshop::count_non_voters(const act& closing, item_state& it) {
     if (majority_in(it.plan.params).base != majority_base::present) return;
     vote_round& round = it.now();
-    const auto in_use = std::count_if(cards_.all().begin(), cards_.all().end(),
-        [](const voting_card& card) { return !card.is_revoked && (card.is_on_paper || !card.holder.empty()); });
-    const std::uint64_t recorded = has_cards() ? static_cast<std::uint64_t>(in_use) : present_in(it, round).all;
-    const std::uint64_t present = plan_.head_count > 0 ? plan_.head_count : recorded;
+    const std::uint64_t present = closing.present ? *closing.present : present_without_confirmation(it);
     round.box->set_non_voters(present - std::min(present, round.ballots_told()));
 }
 

@@ -230,10 +230,14 @@ bool waits_for_papers(const workshop& state, const item_state& it) {
             round.papers < state.cards().totals().on_paper);
 }
 
+bool expects_papers(const workshop& state, const item_state& it) {
+    const bool expects_more = !state.has_cards() && takes_piles(it.plan) && it.now().papers < most_papers_so_far(state);
+    return expects_more || waits_for_papers(state, it);
+}
+
 bool hold_timer_for_papers(const workshop& state, item_state& it) {
     if (!it.close_at_zero || it.rounds.empty()) return false;
-    const bool expects_more = !state.has_cards() && takes_piles(it.plan) && it.now().papers < most_papers_so_far(state);
-    it.close_at_zero = !expects_more && !waits_for_papers(state, it);
+    it.close_at_zero = !expects_papers(state, it);
     return !it.close_at_zero;
 }
 

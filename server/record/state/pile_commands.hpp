@@ -19,6 +19,9 @@ void apply_paper_mode(const act& command, item_state& it);
 // A timer does not close such a round, because papers would be lost.
 bool waits_for_papers(const workshop& state, const item_state& it);
 
+// The same, or an earlier round had more papers than this one has so far.
+bool expects_papers(const workshop& state, const item_state& it);
+
 // Makes the timer only warn in such a round, and in one without cards that has fewer papers than an earlier round.
 // Returns whether that changed the timer.
 bool hold_timer_for_papers(const workshop& state, item_state& it);

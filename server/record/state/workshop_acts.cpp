@@ -156,7 +156,8 @@ void workshop::take_close(item_state& it, const act& done, utc_seconds at) {
     here.cut_off = done.voters ? done.voters->cut_off : 0;
     round.could_vote = std::move(here);
     update_eligible(it);
-    count_non_voters(it);
+    record_attendance(done, it);
+    count_non_voters(done, it);
     if (round.is_sealed) prepare_opening(it.plan, round);
     if (round.was_reopened)
         round.has_other_winners = round.earlier_winners != std::set{winners_by_count(it.plan, round)};
@@ -381,6 +382,7 @@ void workshop::take_deed(const act& done, const moment& at, applied& into) {
         case deed::cards:
         case deed::reissue:
         case deed::card_mode:
+        case deed::check_in:
         case deed::revoke: apply_card_command(done, at.number, into); break;
         case deed::categorise: move_ideas(done, *it); break;
         case deed::freeze: {
@@ -437,7 +439,7 @@ void workshop::take_deed(const act& done, const moment& at, applied& into) {
                 if (!into.items.empty() && one->plan.id == into.items.front())
                     one->added = done.what == deed::add ? at.number : 0;
             break;
-        case deed::agenda: take_agenda(done, into); break;
+        case deed::agenda: take_agenda(done, at.at, into); break;
         case deed::reset:
             apply_reset(done, at.number, into);
             planning::withdraw_all(register_, {at.number, at.at});

@@ -105,10 +105,11 @@ std::optional<refusal> workshop::objection_to_groups(const agenda& wanted) const
     return std::nullopt;
 }
 
-void workshop::take_agenda(const act& done, applied& into) {
+void workshop::take_agenda(const act& done, utc_seconds at, applied& into) {
     const nlohmann::json changes = changes_of(done);
     plan_ = std::get<agenda>(read_changed_agenda(changes, plan_));
     order_.limit = plan_.rules.group_limit;
+    if (changes.contains("head_count")) head_count_ = {at, recorded_people(*this), true};
     if (changes.contains("items")) {
         items_.clear();
         for (const item& one : plan_.items) {

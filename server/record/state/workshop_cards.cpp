@@ -24,6 +24,7 @@ std::optional<refusal> workshop::check_card_command(const act& command) const {
 
 void workshop::apply_card_command(const act& command, entry_number entry, applied& into) {
     into.lost_card = cards_.apply(command, entry);
+    if (command.what == deed::check_in) return;
     if (command.what == deed::card_mode) {
         for (const auto& it : items_)
             if (hold_timer_for_papers(*this, *it)) into.items.push_back(it->plan.id);

@@ -322,13 +322,25 @@ std::optional<refusal> objection_to_cover(const act& done, const item_state& it)
                                           : std::optional(refuse_command("not-hidden", "it is not hidden"));
 }
 
+// A number present that the ballots or the members contradict would be corrected by a guess, so it is refused.
+std::optional<refusal> check_close(const workshop& state, const act& command, const item_state& it) {
+    const vote_round& round = it.now();
+    if (command.by == "countdown" && waits_for_papers(state, it)) return refusal{reason::not_allowed, "", {}};
+    if (round.status == item_status::waiting) return refusal{reason::not_open, "", {}};
+    if (!command.present || round.status == item_status::closed) return std::nullopt;
+    const std::uint64_t fewest = std::max<std::uint64_t>(round.ballots_told(), 1),
+                        most = std::max(fewest, round.box->entitled().eligible.value_or(head_count_max));
+    if (*command.present >= fewest && *command.present <= most) return std::nullopt;
+    return refusal{reason::bad_act, "present-out-of-range", {}};
+}
+
 }  // namespace
 
 std::optional<refusal> workshop::objection_to(const act& done) const {
     if (done.is_from_voter() || done.what == deed::questions || done.what == deed::moderate)
         return questions_.check(done);
     if (done.what == deed::cards || done.what == deed::reissue || done.what == deed::revoke ||
-        done.what == deed::card_mode)
+        done.what == deed::card_mode || done.what == deed::check_in)
         return check_card_command(done);
     if (done.what == deed::reset) return check_reset(done);
     const item_state* it = find(done.item);
@@ -390,10 +402,7 @@ std::optional<refusal> workshop::objection_to(const act& done) const {
             return check_hands_against_cards(done, it->now());
         case deed::pile: return check_pile(*this, done, pile_source::log);
         case deed::paper: return check_paper_mode(*this, done, *it);
-        case deed::close:
-            if (done.by == "countdown" && waits_for_papers(*this, *it)) return refusal{reason::not_allowed, "", {}};
-            return it->now().status == item_status::waiting ? std::optional(refusal{reason::not_open, "", {}})
-                                                            : std::nullopt;
+        case deed::close: return check_close(*this, done, *it);
         case deed::reveal:
         case deed::hide: return check_reveal(done, *it);
         case deed::show: return objection_to_show(done, it, stage_, *this);
@@ -482,6 +491,7 @@ std::optional<refusal> workshop::objection_to(const act& done) const {
         case deed::reissue:
         case deed::reset:
         case deed::card_mode:
+        case deed::check_in:
         case deed::revoke: break;  // checked above
     }
     return malformed_command("unknown command");

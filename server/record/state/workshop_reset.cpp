@@ -42,7 +42,8 @@ void workshop::apply_reset(const act& command, entry_number entry, applied& into
     locked_ = false;
     has_opened_ = false;
     const stage_look look = stage_.look;
-    take_agenda(command, into);
+    head_count_.recorded = 0;
+    take_agenda(command, 0, into);
     stage_.look = look;
 }
 

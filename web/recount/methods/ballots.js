@@ -183,7 +183,9 @@ export function cast({ method, options, params }, list) {
   if (superseded.length > 0) turnout.superseded = superseded.reduce((n, ballot) => n + BigInt(ballot.n ?? 1), 0n);
   if (params.eligible != null) {
     turnout.turnout = whole(number.ballots).over(whole(params.eligible));
-    turnout.quorum_met = turnout.turnout.compare(read(params.quorum ?? 0)) >= 0;
+    const quorum = read(params.quorum ?? 0),
+      must_exceed = params.quorum_rule === 'more_than' && quorum.compare(whole(0n)) > 0;
+    turnout.quorum_met = turnout.turnout.compare(quorum) >= Number(must_exceed);
   }
   return { counted, turnout };
 }
