@@ -18,7 +18,8 @@ set(basic_tests unit counting documents privacy releases lifecycle images transf
 set(need_other_tools plan_schemas docs_catalogues)
 # These have both labels, and only `extended` runs the cases that support/long_cases.mjs names.
 set(with_long_cases transfer images lifecycle privacy releases documents plan_shared_sheet plan_one_value plan_vote_log_recount
-  plan_templates plan_strategy_layout plan_word_file plan_languages plan_register_history plan_register_limits plan_rounds_search)
+  plan_templates plan_strategy_layout plan_word_file plan_languages plan_register_history plan_register_limits plan_rounds_search
+  plan_attendance_grid)
 list(JOIN basic_tests | basic_pattern)
 
 # What some tests need besides the build requirements, as PATTERN:TOOLS. Without a tool, run_test.sh reports a skip that names it.

@@ -15,8 +15,10 @@ import { opensOnPaper, uncountedPapers, usesPaper } from './paper/rounds.js';
 import { paperStep } from './paper/steps.js';
 import { upcomingStep } from './present/next_step.js';
 import { sampleStep } from './sample/steps.js';
-import { asksBeforeClosing, lacksQuorum, pollLeftBehind } from './state/closing.js';
+import { askOrThrow } from './state/ask.js';
+import { asksBeforeClosing, atZero, lacksQuorum, pollLeftBehind } from './state/closing.js';
 import { COLLECT_SECONDS, isCollecting, promisesToCollect } from './state/collecting.js';
+import { attendanceOf, isPresent } from './state/turnout.js';
 import { isWaitingForOptions, neighbour, turned } from './state/steps.js';
 import {
   ARMED_MS,
@@ -91,7 +93,12 @@ export function createCommands(desk, dialogs) {
     closePollBefore(item);
     const answer = await send({ do: 'open', item: item.id }, null);
     if (answer.done && item.status === 'waiting' && item.seconds && !is_on_paper)
-      desk.perform({ do: 'countdown', item: item.id, seconds: item.seconds, then: item.then ?? 'warn' });
+      desk.perform({
+        do: 'countdown',
+        item: item.id,
+        seconds: item.seconds,
+        then: atZero(desk.state, item, item.then),
+      });
   }
 
   /** Unless the vote is live, its result is hidden first, so that nobody changes a vote by it. @param {Item} item */
@@ -116,6 +123,7 @@ export function createCommands(desk, dialogs) {
     if (item.id === currentItem(desk.state, desk.ui)?.id) desk.change({ round: null });
     if (uncountedPapers(item) > 0) return dialogs.unfinishedPiles(item);
     if (isCollecting(item, desk.clock()) || (promisesToCollect(item) && desk.pending('countdown', item.id))) return;
+    if (attendanceOf(desk.state, item).needs_number) return dialogs.thosePresent(item);
     const armed_ms = hasTooFewToClose(desk.state, item) || lacksQuorum(desk.state, item) ? ARMED_WARNING_MS : ARMED_MS;
     if (!isArmed(desk.ui, item, desk.clock()) && asksBeforeClosing(desk.state, item))
       return desk.change({ armed: { item: item.id, until: desk.clock() + armed_ms } });
@@ -127,13 +135,25 @@ export function createCommands(desk, dialogs) {
   /** @param {Item} item */
   async function closeNow(item) {
     desk.change({ armed: null });
-    const needs_list = item.params?.majority_of === 'present' && desk.state.workshop?.admission === 'cards';
-    await (needs_list ? dialogs.thosePresent(item) : sendClose(item));
+    const { needs_number, complete, source } = attendanceOf(desk.state, item);
+    if (needs_number) return dialogs.thosePresent(item);
+    await (item.decides && complete && source === 'checked-in' ? dialogs.unusedProxies(item) : sendClose(item));
   }
 
-  /** @param {Item} item */
-  async function sendClose(item) {
-    const answer = await desk.perform({ do: 'close', item: item.id });
+  /**
+   * The chair's number becomes the head count, unless it is that of the voting cards, which goes on following arrivals.
+   * @param {Item} item @param {number} present
+   */
+  async function closeWithPresent(item, present) {
+    const attendance = attendanceOf(desk.state, item),
+      is_known = isPresent(attendance) && present === attendance.of && !desk.state.room.attendance?.arrived;
+    if (!is_known) await askOrThrow(desk, { do: 'agenda', what: { head_count: present } });
+    await sendClose(item, present);
+  }
+
+  /** @param {Item} item @param {number} [present] the number that the chair confirmed */
+  async function sendClose(item, present) {
+    const answer = await desk.perform({ do: 'close', item: item.id, round: item.round, present });
     const { id, round } = item,
       on_stage = desk.state.stage.item;
     // Only while the room still looks at it, and has not learnt more than it knew before.
@@ -156,6 +176,14 @@ export function createCommands(desk, dialogs) {
         { act: 'open-again', label: verbOf(item, 'open_again'), run: () => open(desk.state.items[id]), holds },
         UNDO_MS,
       );
+  }
+
+  /** Paper or the tablet may come into use while a countdown is running. @param {Item} item */
+  function holdTimer(item) {
+    const seconds = Math.ceil(((item.ends ?? 0) - desk.clock()) / 1000),
+      would_close = item.then === 'close' && seconds > 0 && !isCollecting(item, desk.clock());
+    if (would_close && atZero(desk.state, item, 'close') === 'warn' && !desk.pending('countdown', item.id))
+      desk.perform({ do: 'countdown', item: item.id, seconds, then: 'warn' });
   }
 
   /** Of a secret vote there is nothing to show before it is closed; a key that was pressed gets the reason. @param {Item} item */
@@ -273,5 +301,19 @@ export function createCommands(desk, dialogs) {
   /** @param {Command} command */
   const run = (command) => void byKey[command]?.(currentItem(desk.state, desk.ui));
 
-  return { run, show, showLeavingOpen, open, reopen, close, closeNow, sendClose, reveal, skipMerge, ...carrying };
+  return {
+    run,
+    show,
+    showLeavingOpen,
+    open,
+    reopen,
+    close,
+    closeNow,
+    closeWithPresent,
+    sendClose,
+    holdTimer,
+    reveal,
+    skipMerge,
+    ...carrying,
+  };
 }

@@ -4,7 +4,7 @@
 import { isVoid } from '../shared/annulled.js';
 import { showsEachBallot } from '../shared/batches.js';
 import { el, setAttr, setClass, setShown, setText, setVar } from '../shared/dom.js';
-import { electorateOf } from '../shared/electorate.js';
+import { turnoutText } from '../shared/turnout_text.js';
 import { tallyOf } from '../shared/store.js';
 import { createBallotView } from './ballot-view.js';
 import { buttonElement } from './dock.js';
@@ -167,13 +167,11 @@ export function createVoteView(context, voting, item, ballot = createBallotView(
       const waited = standing.pending && !session.storage.writing ? local - standing.pending.at : 0;
       if (sent) slip.update(now_item, standing, waited);
       // The room's count may be a moment behind this voter's own receipt.
-      const came = Math.max(1, state.room.voted),
-        entitled = electorateOf(state, now_item),
-        voters = Math.max(came, entitled ?? state.room.here ?? 0);
-      setShown(progress, standing.name === 'counted' && state.room.item === now_item.id);
-      setText(voted, i18n.t(entitled === null ? 'voted_here' : 'voted_entitled', { voted: came, voters }));
-      setVar(voted_fill, '--v', (came / voters).toFixed(3));
-      setShown(progress.children[1], !now_item.revealed); // it would look like one of the result's bars
+      const turnout = state.room.item === now_item.id && state.room.turnout?.voted ? state.room.turnout : undefined;
+      setShown(progress, standing.name === 'counted' && !!turnout);
+      setText(voted, turnout ? turnoutText(i18n, now_item, turnout) : '');
+      setVar(voted_fill, '--v', (turnout?.of ? turnout.voted / turnout.of : 0).toFixed(3));
+      setShown(progress.children[1], !!turnout?.of && !now_item.revealed); // it would look like one of the result's bars
       setClass(slip.root, 'slip-compact', !!now_item.revealed);
       setShown(so_far, standing.name === 'counted' && now_item.revealed);
       setText(so_far_title, i18n.t('so_far'));

@@ -5,7 +5,6 @@ import { asItStands } from '../shared/annulled.js';
 import { channelWords } from '../shared/channels.js';
 import { createDecision, hasVerdict } from '../shared/decision.js';
 import { el, keyed, setAttr, setShown, setText, setWords } from '../shared/dom.js';
-import { turnoutShare } from '../shared/electorate.js';
 import { createExplainedList } from '../shared/explained_list.js';
 import { createGroupTable } from '../shared/group_table.js';
 import { createNoticeList } from '../shared/notice_list.js';
@@ -13,6 +12,7 @@ import { createOutcomeTables } from '../shared/outcome_table.js';
 import { abstentionsIn } from '../shared/paper.js';
 import { showsCheckCode } from '../shared/purpose.js';
 import { remarksOf } from '../shared/remarks.js';
+import { shares } from '../shared/numbers.js';
 import { ruleParts } from '../shared/rules.js';
 import { badgeText, isSealed, secrecyOf } from '../shared/secrecy.js';
 import { isCards } from '../shared/stacks.js';
@@ -109,20 +109,7 @@ export function createRoundCard(i18n, files, chart) {
         ? []
         : [
             ['ballots', i18n.t('cast'), i18n.number(cast)],
-            [
-              'turnout',
-              i18n.t('turnout'),
-              tally && tally.voters > 0
-                ? [
-                    i18n.percent(turnoutShare(item, cast, tally.voters, tally.round)),
-                    i18n.t('n_of_m', { a: cast, b: tally.voters }),
-                    facts_of?.basis && i18n.t(`basis_${facts_of.basis.replace('working-', '')}`),
-                    channelWords(i18n, tally.channels, plan.rounds?.[round - 1]),
-                  ]
-                    .filter(Boolean)
-                    .join(' · ')
-                : '–',
-            ],
+            ['turnout', i18n.t('turnout'), turnoutFacts(i18n, tally, plan.rounds?.[round - 1])],
             [
               'abstained',
               i18n.t('abstained_term'),
@@ -212,4 +199,23 @@ export function createRoundCard(i18n, files, chart) {
   }
 
   return { root, update };
+}
+
+/** @type {Record<string, string>} */
+const BASES = { 'head-count': 'present', 'checked-in': 'present', 'working-groups': 'groups' };
+
+/**
+ * @param {import('../shared/i18n.js').I18n} i18n @param {import('../shared/wire.js').Tally | null} tally
+ * @param {Parameters<typeof channelWords>[2]} record
+ */
+function turnoutFacts(i18n, tally, record) {
+  const { voted = 0, of, source = '', exceeded } = tally?.attendance ?? {};
+  const facts = [
+    of && i18n.percent(shares([voted], of)[0]),
+    of && i18n.t('n_of_m', { a: voted, b: of }),
+    of && i18n.t(`basis_${BASES[source] ?? source}`),
+    exceeded !== undefined && i18n.t('basis_exceeded', { a: exceeded }),
+    channelWords(i18n, tally?.channels, record),
+  ];
+  return facts.filter(Boolean).join(' · ') || '–';
 }

@@ -4,7 +4,7 @@
 // prettier-ignore
 interface CommandMembers {
   open: 'item' | 'round';
-  close: 'item' | 'round';
+  close: 'item' | 'round' | 'present';
   reveal: 'item' | 'round';
   hide: 'item' | 'round';
   show: 'item' | 'view' | 'round' | 'option' | 'qr' | 'page' | 'face' | 'order' | 'lang' | 'theme' | 'corner' | 'question';

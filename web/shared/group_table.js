@@ -5,6 +5,7 @@ import { el, keyed, setAttr, setShown, setText, setVar, setWords } from './dom.j
 import { sampleSizeOf } from './histogram.js';
 import { arePlaces } from './outcome.js';
 import { cellText } from './sheet.js';
+import { outOfText } from './turnout_text.js';
 
 /** @typedef {import('./i18n.js').I18n} I18n */
 /** @typedef {import('./wire.js').GroupTally} GroupTally */
@@ -41,7 +42,7 @@ export function createGroupTable(i18n) {
       (node, column) => {
         if (column === null) return;
         setText(node.children[0], column.name);
-        setText(node.children[1], i18n.t('n_of_m', { a: sampleSizeOf(item, column.group), b: column.group.voters }));
+        setText(node.children[1], outOfText(i18n, sampleSizeOf(item, column.group), column.group.of));
       },
     );
     keyed(

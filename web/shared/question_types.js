@@ -11,7 +11,7 @@
  * @property {boolean} decides it adopts its winners, unless the vote says otherwise
  */
 
-export const COMMON_PARAMS = ['seats', 'tie_break', 'eligible', 'quorum', 'group_weights', 'group_mode'];
+export const COMMON_PARAMS = ['seats', 'tie_break', 'eligible', 'quorum', 'quorum_rule', 'group_weights', 'group_mode'];
 
 const RANKING = 'strict max_ranked';
 const SCALE = 'min max low high rank_by min_raters';

@@ -1,7 +1,6 @@
 // Why the room sees no result, or not all of it: a batch is pending, the vote is weighted, or it is secret and too few took part. Pure.
 
 import { isBatched } from './batches.js';
-import { electorateOf } from './electorate.js';
 import { lags } from './result.js';
 
 /** @typedef {import('./store.js').State} State */
@@ -31,10 +30,9 @@ export function isWeighted(item, groups) {
 }
 
 /** Whether enough people have yet to vote to fill the next batch. In a survey they need not be present. @param {State} state @param {Item} item @param {Tally} tally */
-function canFillBatch(state, item, { ballots, needs }) {
-  const { room, workshop } = state,
-    present = workshop?.self_paced ? Infinity : ((room.item === item.id ? room.here : undefined) ?? room.connected);
-  return !!needs && ballots + needs <= Math.min(present, electorateOf(state, item) ?? Infinity);
+function canFillBatch({ room, workshop }, item, { ballots, needs, attendance }) {
+  const { of = Infinity, source } = attendance ?? (room.item === item.id ? room.turnout : undefined) ?? {};
+  return !!needs && ((!!workshop?.self_paced && source !== 'eligible') || ballots + needs <= of);
 }
 
 /** @param {Item} item @param {MaybeTally} tally */

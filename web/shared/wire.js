@@ -38,7 +38,8 @@ export const BYE = 'bye';
 /** The server's limit on all that the options of one vote came from. */
 export const SOURCES_MAX = 200;
 
-/** @typedef {{members?: number, quorum?: string, secrecy?: Secrecy, chair?: string, secretary?: string}} Meeting */
+/** @typedef {'at_least'|'more_than'} QuorumRule */
+/** @typedef {{members?: number, quorum?: string, quorum_rule?: QuorumRule, secrecy?: Secrecy, chair?: string, secretary?: string}} Meeting */
 /** @typedef {string} Lang a BCP 47 tag, such as 'ar' or 'pt-BR' */
 /** @typedef {string} Digits a numbering system of CLDR; a workshop's setting is 'latn' or 'arab' */
 /** @typedef {string|{[lang: Lang]: any, plain?:string, struck?:boolean}} T a text in one or more languages; the last two are the pages' own: see annulled.js */
@@ -87,6 +88,7 @@ export const SOURCES_MAX = 200;
  * @property {'cast'|'present'|'members'} [majority_of]
  * @property {number|'cards'} [eligible]
  * @property {unknown} [quorum]
+ * @property {QuorumRule} [quorum_rule]
  * @property {Record<string, Wire>} [group_weights]
  * @property {string} [group_mode]
  * @property {number} [min]
@@ -159,7 +161,7 @@ export const SOURCES_MAX = 200;
  * @property {'live'|'hidden'} [results] what a round begins with
  * @property {number} [batch] votes that are added to a live result together; the workshop's `group_limit` if absent
  * @property {Secrecy} [secrecy] of a vote; pseudonymous if absent
- * @property {{eligible?: number|'cards', quorum?: Wire, secrecy?: Secrecy}} [own_rules] for staff, if the meeting has rules: what the vote itself states
+ * @property {{eligible?: number|'cards', quorum?: Wire, quorum_rule?: QuorumRule, secrecy?: Secrecy}} [own_rules] for staff, if the meeting has rules: what the vote itself states
  * @property {Wire[]} [quorums] by round, if they differ
  * @property {boolean} [settled] voting under this id was open at some time, so its secrecy stays
  * @property {Status} status
@@ -270,7 +272,26 @@ export const SOURCES_MAX = 200;
  */
 /** @typedef {{how:T, decided?:T, tie?:T, margin?:T, robust?:T, equal?:T, common?:T, divides?:T}} Explained why the result is what it is, in sentences */
 /** @typedef {[Cell, number]} GroupFigure what a group says of an option, and its bar in thousandths of the longest */
-/** @typedef {{id:string, merged?:string[], ballots:number, voters:number, result?:Result, figures?:GroupFigure[]}} GroupTally `figures` in ballot-paper order */
+/** @typedef {{id:string, merged?:string[], ballots:number, voters:number, of?:number, result?:Result, figures?:GroupFigure[]}} GroupTally `figures` in ballot-paper order */
+/**
+ * @typedef {object} Attendance phones get only the first three members
+ * @property {number} voted
+ * @property {number} [of] absent if nobody knows the total
+ * @property {'head-count'|'checked-in'|'joined'|'eligible'|'working-groups'} [source]
+ * @property {number} [missing] those of the total who have not voted
+ * @property {number} [exceeded] the number present, if there are more ballots than that
+ * @property {number} [members]
+ * @property {number} [quorum] the ballots that it takes
+ * @property {boolean} [quorum_met]
+ * @property {number} [needed] the votes that a majority of those present takes
+ * @property {('paper'|'tablet'|'hands')[]} [in_use] from here on for staff, until the round closes
+ * @property {number} [blocked_cards] reissued cards that cannot vote in this round
+ * @property {true} [complete] everyone has voted
+ * @property {true} [awaits_papers]
+ * @property {true} [needs_number] the chair must confirm how many are present
+ * @property {true} [holds_timer] a countdown may only warn
+ */
+/** @typedef {Pick<Attendance, 'of' | 'source'> & {recorded: number, counted_at?: number, arrived?: number, not_connected?: number}} RoomAttendance */
 /**
  * @typedef {object} Tally
  * @property {'tally'} [type]
@@ -281,6 +302,7 @@ export const SOURCES_MAX = 200;
  * @property {number} entry
  * @property {number} ballots
  * @property {number} voters
+ * @property {Attendance} [attendance] phones get it once the round is closed
  * @property {Channels} [channels]
  * @property {number} [since]
  * @property {number} [compare] the earlier round whose result may be drawn beside this one
@@ -290,10 +312,10 @@ export const SOURCES_MAX = 200;
  * @property {Explained} [explained] phones get the parts that the projector shows
  * @property {GroupTally[]} [groups] phones get them while the projector shows them; in a very long tally, each has only `figures` and no `result`
  */
-/** @typedef {{id:string, connected:number, voters:number, voted?:number, here?:number}} RoomGroup nobody knows how many of a group have voted in a secret vote */
+/** @typedef {{id:string, connected:number, voters:number, voted?:number, of?:number}} RoomGroup nobody knows how many of a group have voted in a secret vote */
 /** @typedef {{task:'sorting'|'questions'|'paper', item?:string, round?:number, detail?:string}} Work */
 /** @typedef {Work & {role:'facilitator'|'assistant', page:string}} WorkReport */
-/** @typedef {{type?:'room', work?:WorkReport[], connected:number, voters:number, people?:number, voted:number, here?:number, item?:string, saving:boolean, behind?:number, locked?:true, cut_off?:Record<string, number>, rush?:{voters:number, seconds:number, since:number}, full?:{connected:number, largest:number, from:string}, groups?:RoomGroup[], cards?:CardTotals, checked_in?:{listed:number, proxies:number, lapsed:number, too_late:string[]}, walls?:[number, number][], shown?:number, last?:number}} Room `checked_in`: added by the console, from the participant list; `walls`: how large each open one is; `shown`: for them, since when their picture is there; `last`: when the newest ballot came */
+/** @typedef {{type?:'room', work?:WorkReport[], connected:number, voters:number, people?:number, voted:number, turnout?:Attendance, attendance?:RoomAttendance, item?:string, saving:boolean, behind?:number, locked?:true, cut_off?:Record<string, number>, rush?:{voters:number, seconds:number, since:number}, full?:{connected:number, largest:number, from:string}, groups?:RoomGroup[], cards?:CardTotals, walls?:[number, number][], shown?:number, last?:number}} Room `turnout`: for phones, of the open vote on the projector; `attendance`: for staff; `walls`: how large each open one is; `shown`: for them, since when their picture is there; `last`: when the newest ballot came */
 /** @typedef {{winner:string, loser:string}|{tie:string[]}|{skip:string[]}} Pair */
 /** @typedef {{what?:string, lead?:string, with?:string, step?:string, by?:string, cost?:string, sign?:string}} Project what a table wrote down of one */
 /** @typedef {{choice?:string, approve?:string[], points?:Record<string, number>, scores?:Record<string, any>, ranking?:(string|string[])[], pairs?:Pair[], words?:string[], categories?:string[], number?:string|number, table?:string, after?:number, seen?:number, ids?:number[], sheets?:Project[], withheld?:true}} Ballot `{}` abstains; `withheld`: a secret one that this phone did not cast */

@@ -1,7 +1,6 @@
 // What a screen shows besides its content: the base of the percentages, the quorum, abstentions and joining details. Pure.
 
 import { unitText } from '../shared/chart_text.js';
-import { quorumCount, quorumIn } from '../shared/electorate.js';
 import { compare, rational } from '../shared/numbers.js';
 import { abstentionsIn, isPaperOnly } from '../shared/paper.js';
 import { isCards } from '../shared/stacks.js';
@@ -11,23 +10,13 @@ import { isCards } from '../shared/stacks.js';
 /** @typedef {import('../shared/wire.js').Result} Result */
 
 /**
- * A result's `quorum_met` is also true where no quorum was set. A vote that missed its quorum says so in its verdict.
- * @param {Item | null} item @param {Result} result @param {number} [round] @returns {boolean | undefined} whether it was reached, if that is to be announced
- */
-export function quorumOf(item, { turnout, decision }, round) {
-  if (!item || !quorumIn(item, round) || decision?.is === 'no-quorum') return undefined;
-  return /** @type {{quorum_met?: boolean}} */ (turnout).quorum_met;
-}
-
-/**
  * The quorum of a vote that has not closed; empty if it has none.
- * @param {import('../shared/i18n.js').I18n} i18n @param {Scene} scene @param {import('../shared/store.js').State} state
- * @param {number} since ballots that the scene's tally does not have yet
+ * @param {import('../shared/i18n.js').I18n} i18n @param {Scene} scene
  */
-export function pendingQuorumText(i18n, { item, status, tally }, state, since) {
-  const quorum = item && status !== 'closed' && quorumCount(state, item);
-  if (!quorum) return '';
-  return i18n.t((tally?.ballots ?? 0) + since >= quorum.needed ? 'quorum_met' : 'quorum_of', quorum);
+export function pendingQuorumText(i18n, { status, tally }) {
+  const { quorum, quorum_met, members = 0 } = tally?.attendance ?? {};
+  if (!quorum || status === 'closed') return '';
+  return i18n.t(quorum_met ? 'quorum_met' : 'quorum_of', { needed: quorum, of: members });
 }
 
 /**
@@ -37,14 +26,16 @@ export function pendingQuorumText(i18n, { item, status, tally }, state, since) {
 export function factsOf(i18n, { view, item, tally }) {
   if (view !== 'closed' || !tally?.result) return [];
   const { turnout, decision } = tally.result,
-    { invalid } = turnout,
+    { invalid, spoiled = 0 } = turnout,
     empty = abstentionsIn(turnout),
-    quorum = quorumOf(item, tally.result, tally.round),
+    // A vote that missed its quorum says so in its verdict.
+    quorum = decision?.is === 'no-quorum' ? undefined : tally.attendance?.quorum_met,
     facts = [];
   if (quorum !== undefined)
     facts.push({ key: 'quorum', text: i18n.t(quorum ? 'quorum_met' : 'quorum_missed'), alarm: !quorum });
   if (decision?.is !== 'withheld')
     facts.push({ key: 'abstained', text: i18n.t('abstained', { n: empty }), hidden: empty === 0 || isCards(item) });
+  if (spoiled > 0) facts.push({ key: 'spoiled', text: i18n.t('spoiled_papers', { n: spoiled }) });
   if (invalid > 0) facts.push({ key: 'invalid', text: i18n.t('invalid', { n: invalid }) });
   return facts;
 }

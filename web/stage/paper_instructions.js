@@ -1,7 +1,6 @@
 // What the projector tells people to write in a paper-only round. Pure.
 
-import { writesGroup } from '../shared/outage.js';
-import { isPaperOnly } from '../shared/paper.js';
+import { isPaperOnly, writesGroup } from '../shared/paper.js';
 import { isByTables, questionsOf } from '../shared/projects.js';
 import { asksForReasons } from '../shared/reasons.js';
 

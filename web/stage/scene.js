@@ -114,27 +114,3 @@ export function postersOf({ item, status, tally }) {
   const all = isByTables(item) ? projectsOf(item, tally?.result) : optionsWithReasons(item).slice(1);
   return all.map(({ id }) => id);
 }
-
-/** What people have done who are in the first of those numbers: a key of words. @param {Scene} scene */
-export const turnoutKey = ({ item, status }) =>
-  isCards(item) || ['words', 'histogram'].includes(item?.form?.result ?? '')
-    ? 'answered'
-    : status === 'open'
-      ? 'of_here'
-      : 'voted';
-
-/**
- * The two numbers of "87 of 142 have voted". While a vote is open they are of those who are here now, so that nobody who went home
- * seems to stay away; once it is closed they are fixed. The room's count serves until the first tally of a round is there, and only
- * for the round that phones are voting in.
- * @param {Scene} scene @param {import('../shared/wire.js').Room} room
- */
-export function turnoutOf({ tally, earlier, item, status }, room) {
-  const is_now = !earlier && room.item === item?.id;
-  const voted = tally ? tally.ballots : is_now ? room.voted : 0;
-  const could =
-    status === 'open'
-      ? ((is_now ? room.here : room.connected) ?? room.connected)
-      : (tally?.voters ?? room.people ?? room.voters);
-  return { voted, voters: status === 'closed' && tally ? could : Math.max(voted, could) };
-}

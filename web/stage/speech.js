@@ -3,8 +3,8 @@
 import { noticesOf } from '../shared/notices.js';
 import { isByTables } from '../shared/projects.js';
 import { isCards } from '../shared/stacks.js';
+import { turnoutText } from '../shared/turnout_text.js';
 import { isLookingBack, openRoundText, statusOf, verdictOf } from './heading.js';
-import { shownTurnout } from './turnout.js';
 
 /** @typedef {import('./scene.js').Scene} Scene */
 /** @typedef {import('../shared/i18n.js').I18n} I18n */
@@ -23,8 +23,7 @@ export function sentenceOf(scene, state, i18n) {
   if (view === 'hidden' || !tally?.result) {
     if (status === 'waiting') return `${title}. ${statusOf(i18n, scene).text}`;
     if (isLookingBack(scene)) return `${statusOf(i18n, scene).text}. ${openRoundText(i18n, scene)}`;
-    const { voted, voters, key } = shownTurnout(scene, state);
-    const turnout = `${i18n.number(voted)} ${i18n.t(key, { n: voted, voters })}`;
+    const turnout = tally?.attendance ? turnoutText(i18n, item, tally.attendance) : '';
     if (isCards(item)) return `${title}. ${statusOf(i18n, scene).text}. ${turnout}`;
     return status === 'open' ? `${i18n.t('say_open', { title })}. ${turnout}` : `${i18n.t('closed')}. ${turnout}`;
   }

@@ -20,7 +20,7 @@ import { toNumber } from '../../shared/numbers.js';
  * @property {string} method
  * @property {string} rules equal for votes with the same method and parameters
  * @property {number} ballots
- * @property {number} voters
+ * @property {number} voters 0 if nobody knows the total
  * @property {Standing[]} options annulled ones last
  */
 /**
@@ -77,7 +77,8 @@ function voteOf(item, tallies) {
     if (round.void_options?.[id])
       options.push({ id, text, rank: null, share: null, adopted: false, is_carried: from !== undefined });
   const { id, title, method = '', params = {} } = item,
-    { ballots, voters } = tally;
+    { ballots } = tally,
+    voters = tally.attendance?.of ?? 0;
   return options.length === 0
     ? []
     : [{ id, title, method, rules: JSON.stringify([method, params]), ballots, voters, options }];

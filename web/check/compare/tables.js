@@ -2,6 +2,7 @@
 
 import { costText, dateText } from '../../shared/answers.js';
 import { el } from '../../shared/dom.js';
+import { outOfText } from '../../shared/turnout_text.js';
 import { inDigits, toNumber } from '../../shared/numbers.js';
 import { methodName } from '../../shared/rules.js';
 import { dayOf, hasSeveralWordings, readDifferently, statusName, themeName } from './csv.js';
@@ -99,9 +100,8 @@ function workshopTable(i18n, columns) {
         ],
         vote
           ? [
-              percentOf(i18n, turnout),
-              bar(['plain', turnout]),
-              note(i18n.t('n_of_m', { a: vote.ballots, b: vote.voters })),
+              ...(vote.voters ? [percentOf(i18n, turnout), bar(['plain', turnout])] : []),
+              note(outOfText(i18n, vote.ballots, vote.voters)),
             ]
           : [],
       ],

@@ -3,6 +3,7 @@
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { currentRound } from '../../shared/current_round.js';
 import { Button, Buttons } from '../components/button.jsx';
+import { attendanceOf, turnoutWords } from '../state/turnout.js';
 import { useDesk } from '../components/context.js';
 import { Select } from '../components/fields.jsx';
 import { Chip, Note, Status, UserText } from '../components/text.jsx';
@@ -250,7 +251,7 @@ function BoardHead({ item, session }) {
         </p>
       </div>
       <Chip text={item.status === 'open' && t('board_open')} />
-      <Chip text={is_running && t('voted_of_ideas', { voted: state.room.voted, voters: state.room.here ?? 0 })} />
+      <Chip text={is_running && turnoutWords(i18n, item, attendanceOf(state, item))} />
       <Chip
         class="chip-time num"
         text={is_running && item.ends !== undefined && i18n.clock(Math.max(0, item.ends - clock()))}

@@ -16,22 +16,9 @@ export function attendeesOf({ cards, rows }) {
 export const isPresent = ({ claimed_at, on_paper, row }) =>
   claimed_at !== undefined || on_paper === true || row?.present === true;
 
-/**
- * Valid cards that are `in_use`, `listed` as present, or neither but held by `proxies`. A `lapsed` card was claimed, and is out of
- * use since it was revoked or reissued. `too_late` has an open vote's id once for each card that cannot vote in it.
- * @param {Attendee[]} attendees
- */
-export function listTotals(attendees) {
-  const valid = attendees.filter(({ state }) => state !== 'revoked'),
-    in_use = new Set(valid.filter(({ state, on_paper }) => state === 'claimed' || on_paper));
-  return {
-    in_use: in_use.size,
-    listed: valid.filter(isPresent).length,
-    proxies: valid.filter((one) => one.row?.proxy && !isPresent(one)).length,
-    lapsed: attendees.filter((one) => one.claimed_at !== undefined && !in_use.has(one)).length,
-    too_late: valid.flatMap((one) => one.too_late ?? []),
-  };
-}
+/** The valid cards that name a proxy, who has neither used them nor checked in. @param {Attendee[]} attendees */
+export const unusedProxies = (attendees) =>
+  attendees.filter((one) => one.state !== 'revoked' && one.row?.proxy && !isPresent(one));
 
 /** @param {Pick<Desk, 'i18n' | 'state'>} desk @param {string | undefined} id @param {string} [lang] */
 export const groupName = ({ i18n, state }, id, lang) =>

@@ -30,10 +30,7 @@ const RELOAD_MS = 15000;
 export function openCards(desk, key) {
   desk.i18n.add(words);
   /** @type {CardList} */
-  const list = createCardList(desk, key, () => {
-    desk.countCheckedIn(list);
-    desk.change({});
-  });
+  const list = createCardList(desk, key, () => desk.change({}));
   showDialog(desk, () => <CardsDialog list={list} />);
 }
 

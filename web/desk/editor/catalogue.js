@@ -44,7 +44,7 @@ const choice = (name, values, more) => ({
 /** Before a share in the field `majority`, it stands for `"majority_rule": "at_least"`. */
 export const AT_LEAST = '>=';
 export const MAJORITIES = ['', '1/2', '>=1/2', '>=3/5', '2/3', '>=2/3', '3/4', '>=3/4'];
-export const QUORUMS = ['', '1/4', '1/3', '1/2', '2/3', '3/4'];
+export const QUORUMS = ['', '1/4', '1/3', '1/2', '>1/2', '2/3', '>2/3', '3/4'];
 
 const seats = number('seats', 1, { plain: 1, most: 200 });
 const ties = choice('tie_break', ['none', 'order']);
@@ -232,7 +232,7 @@ export const ELECTORATE = [
 ];
 
 /** Parameters that belong to no method, and so stay when the method changes. */
-export const COMMON_PARAMS = ['eligible', 'quorum', 'group_weights', 'group_mode'];
+export const COMMON_PARAMS = ['eligible', 'quorum', 'quorum_rule', 'group_weights', 'group_mode'];
 
 const KINDS = new Map(
   FAMILIES.flatMap((family) =>

@@ -15,7 +15,7 @@ export const NOT_INHERITED = {
   // Time for writing is not time for voting.
   writing: ['seconds', 'then'],
   // Working groups write in the open, and their turnout counts tables instead of people.
-  tables: ['secrecy', 'eligible', 'quorum'],
+  tables: ['secrecy', 'eligible', 'quorum', 'quorum_rule'],
 };
 
 /** @param {{ballot?: string}} kind */

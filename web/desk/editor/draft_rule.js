@@ -14,6 +14,7 @@ import { withIds } from './ids.js';
 import { linesIn } from '../paste/cells.js';
 import { readFigure } from '../../shared/typed_figure.js';
 import { wireCost } from '../paste/costs.js';
+import { quorumChoice, quorumRules } from './quorum_choice.js';
 import { createReviser } from './revision.js';
 
 /** @typedef {import('./catalogue.js').Field} Field */
@@ -54,6 +55,7 @@ export function valuesOf(kind, params, pick) {
       if (type === 'categories') return [name, categoryRows(value ?? [], pick)];
       if (name === 'eligible' && value === 'cards') return [name, null];
       if (name === 'majority' && params.majority_rule === 'at_least') return [name, AT_LEAST + value];
+      if (name === 'quorum') return [name, quorumChoice(params)];
       if (type === 'word') return [name, value ?? ''];
       if (type === 'text') return [name, pick(value)];
       if (type === 'bands') return [name, (value ?? []).join('\n')];
@@ -117,6 +119,8 @@ export function paramsOf(kind, values, { item, many, pick, figures, reviser, car
     if (value !== undefined && value !== '' && value !== field.plain) params[field.name] = value;
   }
   if (own.has('majority')) splitMajority(params);
+  delete params.quorum_rule;
+  Object.assign(params, quorumRules(params.quorum ?? ''));
   const needs_number = params.quorum !== undefined || params.majority_of === 'members';
   if (item?.params?.eligible === 'cards' || (cards && needs_number)) params.eligible ??= 'cards';
   if (String(params.completion).startsWith('add1') && typeof values.budget === 'string')

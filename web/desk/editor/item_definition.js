@@ -1,6 +1,7 @@
 // Turns an item as the server reports it back into its agenda definition, for `add` and `replace`. Pure.
 
 import { kindOf } from './catalogue.js';
+import { quorumChoice } from './quorum_choice.js';
 
 /** The fields of an agenda item. The server refuses any other, such as `status`. */
 const MEMBERS = new Set([
@@ -13,8 +14,12 @@ const MEMBERS = new Set([
 function withOwnRules({ own_rules, secrecy, params: in_force }, what) {
   if (!own_rules) return what;
   const params = { ...what.params };
-  for (const name of /** @type {const} */ (['eligible', 'quorum'])) {
-    if (params[name] === in_force?.[name]) params[name] = own_rules[name];
+  const is_inherited = {
+    eligible: params.eligible === in_force?.eligible,
+    quorum: quorumChoice(params) === quorumChoice(in_force),
+  };
+  for (const name of /** @type {const} */ (['eligible', 'quorum', 'quorum_rule'])) {
+    if (is_inherited[name === 'eligible' ? name : 'quorum']) params[name] = own_rules[name];
     if (params[name] === undefined) delete params[name];
   }
   return { ...what, params, secrecy: what.secrecy === secrecy ? own_rules.secrecy : what.secrecy };

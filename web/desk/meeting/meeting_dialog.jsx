@@ -1,7 +1,6 @@
 // Sets the members, quorum and secrecy of all decisions, and the officers who sign the minutes.
 
 import { useState } from 'preact/hooks';
-import { peopleNeeded } from '../../shared/electorate.js';
 import { SECRECIES } from '../../shared/secrecy.js';
 import { Button } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
@@ -11,14 +10,13 @@ import { wholeNumber } from '../components/format.js';
 import { Note } from '../components/text.jsx';
 import { QUORUMS } from '../editor/catalogue.js';
 import { definitionOf } from '../editor/item_definition.js';
+import { quorumChoice, quorumName, quorumRules } from '../editor/quorum_choice.js';
 import { applyOrThrow } from '../state/ask.js';
+import { peopleNeeded } from './rules.js';
 
 /** @typedef {import('../../shared/wire.js').Meeting} Meeting */
 
 const MEMBERS_MAX = 1_000_000;
-
-/** @param {I18n} i18n @param {string} share empty for none */
-export const quorumName = (i18n, share) => i18n.t(`choice_quorum_${share.replace('/', '_') || 'none'}`, {}, share);
 
 /**
  * Votes are saved as anonymous without anybody having chosen that, which must not override the meeting's first choice.
@@ -51,35 +49,34 @@ function MeetingDialog() {
     { t, i18n } = desk;
   // Only what was typed here, so that saving keeps another console's changes to the other fields.
   const [typed, setTyped] = useState(/** @type {Record<string, string>} */ ({}));
-  const [present, setPresent] = useState(/** @type {string | null} */ (null));
-  /** @param {keyof Meeting} name */
+  const { quorum_rule, ...saved } = desk.state.workshop?.meeting ?? {},
+    shown = { ...saved, quorum: quorumChoice({ ...saved, quorum_rule }) };
+  /** @param {keyof typeof shown} name */
   const field = (name) => ({
     name: `meeting-${name}`,
-    value: typed[name] ?? String(desk.state.workshop?.meeting?.[name] ?? ''),
+    value: typed[name] ?? String(shown[name] ?? ''),
     onChange: (/** @type {string} */ value) => setTyped((now) => ({ ...now, [name]: value })),
   });
   const members = wholeNumber(field('members').value),
     has_members = members >= 1 && members <= MEMBERS_MAX,
-    [quorum, secrecy] = [field('quorum').value, field('secrecy').value];
+    [quorum, secrecy] = [field('quorum').value, field('secrecy').value],
+    rules = quorumRules(quorum),
+    needed = quorum && has_members && peopleNeeded(rules.quorum, members, rules.quorum_rule === 'more_than');
 
   async function save() {
-    if (Object.keys(typed).length === 0 && present === null) return;
-    const head_count = present === null ? undefined : wholeNumber(present.trim() || '0');
-    if (head_count !== undefined && !(head_count <= MEMBERS_MAX)) throw new Error(t('meeting_present_wrong'));
+    if (Object.keys(typed).length === 0) return;
     const { state } = desk,
-      texts = Object.entries({ ...state.workshop?.meeting, ...typed }).map(([name, value]) => [
-        name,
-        String(value).trim(),
-      ]);
+      texts = Object.entries({ ...shown, ...typed }).map(([name, value]) => [name, String(value).trim()]);
     /** @type {Meeting} */
-    const meeting = { ...Object.fromEntries(texts.filter(([, text]) => text)), ...(has_members && { members }) };
+    const meeting = {
+      ...Object.fromEntries(texts.filter(([, text]) => text)),
+      ...(has_members && { members }),
+      ...rules,
+    };
     const is_needed = quorum || Object.values(state.items).some(needsMembers);
     if (!has_members && (meeting.members || (is_needed && state.workshop?.admission !== 'cards')))
       throw new Error(t('meeting_members_wrong'));
-    await applyOrThrow(desk, [
-      { do: 'agenda', what: { meeting, ...(present !== null && { head_count }) } },
-      ...secrecyChanges(state, meeting),
-    ]);
+    await applyOrThrow(desk, [{ do: 'agenda', what: { meeting } }, ...secrecyChanges(state, meeting)]);
   }
 
   return (
@@ -97,19 +94,10 @@ function MeetingDialog() {
         dir={undefined}
         autofocus
       />
-      <TextField
-        name="meeting-present"
-        label={t('meeting_present')}
-        hint={t('meeting_present_hint')}
-        inputmode="numeric"
-        dir={undefined}
-        value={present ?? String(desk.state.workshop?.head_count ?? '')}
-        onChange={setPresent}
-      />
       <SelectField
         {...field('quorum')}
         label={t('field_quorum')}
-        hint={quorum && has_members && t('meeting_quorum_hint', { needed: peopleNeeded(quorum, members), of: members })}
+        hint={!!needed && t('meeting_quorum_hint', { needed, of: members })}
         options={[...new Set([...QUORUMS, quorum])].map((share) => [share, quorumName(i18n, share)])}
       />
       <SelectField

@@ -1,6 +1,6 @@
 // The rules that a decision is held under, in the editor and in Present.
 
-import { peopleNeeded, quorumCount } from '../../shared/electorate.js';
+import { compare } from '../../shared/numbers.js';
 import { secrecyOf } from '../../shared/secrecy.js';
 import { Button } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
@@ -8,9 +8,8 @@ import { joinFacts } from '../components/format.js';
 import { Note } from '../components/text.jsx';
 import { build, withValue } from '../prepare/item_draft.js';
 import { useDraft } from '../prepare/text_field.jsx';
-import { attendanceAt, figureWords } from '../state/attendance.js';
 import { MeetingButton } from './meeting_dialog.jsx';
-import { hasRules, isDecision, overridesOf, underMeeting } from './rules.js';
+import { hasRules, isDecision, overridesOf, peopleNeeded, underMeeting } from './rules.js';
 
 /** @typedef {import('../prepare/item_draft.js').Draft} Draft */
 
@@ -34,8 +33,15 @@ export function majorityExample({ t, state }, draft) {
   return t(`majority_example_${majority_of}`, { of, needed: peopleNeeded(majority, of, majority_rule !== 'at_least') });
 }
 
+/** A draft has not been through the server, so its quorum is previewed here. @param {State} state @param {Item} vote */
+function previewQuorum({ room }, { params = {} }) {
+  const { eligible, quorum = 0, quorum_rule } = /** @type {Record<string, any>} */ (params),
+    of = typeof eligible === 'number' ? eligible : room.cards?.valid;
+  return of && compare(quorum, 0) > 0 ? { needed: peopleNeeded(quorum, of, quorum_rule === 'more_than'), of } : null;
+}
+
 /** @param {{vote: Item}} props */
-function Overrides({ vote }) {
+export function Overrides({ vote }) {
   const { t, state } = useDesk(),
     rules = joinFacts(...overridesOf(vote, state.workshop).map((key) => t(key)));
   return rules ? (
@@ -52,7 +58,7 @@ export function DraftRules({ draft }) {
     vote = draftInForce(draft, state),
     has_rules = hasRules(state.workshop);
   if (!isDecision(vote) || !(has_rules || vote.role === 'motion' || vote.role === 'election')) return null;
-  const quorum = quorumCount(state, vote),
+  const quorum = previewQuorum(state, vote),
     differs = overridesOf(vote, state.workshop).length > 0;
   const follow = () =>
     edit((now) => ({ ...withValue(now, { secrecy: undefined }), electorate: { eligible: null, quorum: '' } }));
@@ -68,52 +74,5 @@ export function DraftRules({ draft }) {
       <Overrides vote={vote} />
       {differs ? <Button act="follow-meeting" label={t('meeting_follow')} run={follow} /> : <MeetingButton />}
     </div>
-  );
-}
-
-/** Connections are a poor count of the room, so the chair sees the number in time to correct it. @param {{vote: Item, voted: number}} props */
-function ThosePresent({ vote, voted }) {
-  const { t, state } = useDesk(),
-    { majority, majority_rule, majority_of } = vote.params ?? {};
-  if (!majority || majority_of !== 'present') return null;
-  const { counted, disputed } = attendanceAt(state, vote, { voted });
-  const needs = (/** @type {number} */ total) => ({
-    of: total,
-    needed: peopleNeeded(majority, total, majority_rule !== 'at_least'),
-  });
-  return (
-    <div class="stack gap-1 small" data-part="present">
-      <b>{t('present_needs', needs(counted.count))}</b>
-      {disputed && <b>{t('present_listed_needs', needs(disputed.count))}</b>}
-      {!state.workshop?.head_count && <p class="late">{t('present_uncounted')}</p>}
-      <MeetingButton />
-    </div>
-  );
-}
-
-/** Before opening, whether enough people are there; while voting, how many ballots are missing. @param {{vote: Item, voted: number}} props */
-export function QuorumStatus({ vote, voted }) {
-  const { t, state } = useDesk(),
-    quorum = quorumCount(state, vote),
-    is_waiting = vote.status === 'waiting',
-    { present } = attendanceAt(state, vote, { voted }),
-    count = is_waiting ? present.count : voted,
-    missing = (quorum?.needed ?? 0) - count;
-  if (vote.status === 'closed') return null;
-  const status = is_waiting
-    ? t(missing > 0 ? 'quorum_short' : 'quorum_enough', { present: figureWords({ t }, present) })
-    : t(missing > 0 ? 'quorum_missing' : 'quorum_met', { count: missing });
-  return (
-    <>
-      {quorum && (
-        <p class={missing > 0 ? 'small late' : 'small'} data-part="quorum">
-          <b>{t('quorum_of', quorum)}</b>
-          <br />
-          {status}
-        </p>
-      )}
-      <ThosePresent vote={vote} voted={voted} />
-      <Overrides vote={vote} />
-    </>
   );
 }

@@ -1,8 +1,6 @@
 // The console's dialogs for paper ballots, and the banner that leads to them.
 
-import { awaitedPapers } from '../../shared/awaited_papers.js';
-import { hasLostPhones, writesGroup } from '../../shared/outage.js';
-import { isPaperOnly } from '../../shared/paper.js';
+import { isPaperOnly, writesGroup } from '../../shared/paper.js';
 import { isByTables } from '../../shared/projects.js';
 import { InviteAssistant } from '../assistant/link_dialog.jsx';
 import { Banner } from '../components/banner.jsx';
@@ -11,8 +9,9 @@ import { ConfirmDialog, Dialog, confirmDialog, showDialog } from '../components/
 import { Note } from '../components/text.jsx';
 import { annulRound } from '../present/annul_round.js';
 import { askOrThrow } from '../state/ask.js';
+import { attendanceOf } from '../state/turnout.js';
 import { hasTooFewToClose } from '../state/warnings.js';
-import { ballotsIn, hasPaperBallot, peopleIn, pilesOf, takesPiles, uncountedPapers, usesPaper } from './rounds.js';
+import { ballotsIn, hasLostPhones, hasPaperBallot, pilesOf, takesPiles, uncountedPapers, usesPaper } from './rounds.js';
 import { entryButton, keepsAnswers, paperOnlyButton, paperStep } from './steps.js';
 import { Teller } from './teller.jsx';
 
@@ -112,7 +111,7 @@ export function PaperBanner({ item }) {
   if (item.status !== 'open' || state.workshop?.self_paced) return null;
   const count = uncountedPapers(item),
     total = ballotsIn(state, item),
-    people = state.workshop?.head_count ?? Infinity,
+    { exceeded, complete, awaits_papers } = attendanceOf(state, item),
     entry = !paperStep(desk) && entryButton(desk, item);
   if (count > 0) {
     const ready = pilesOf(item).flatMap((pile, at) =>
@@ -127,11 +126,11 @@ export function PaperBanner({ item }) {
       />
     );
   }
-  if (usesPaper(item) && total > people)
+  if (usesPaper(item) && exceeded !== undefined)
     return (
       <Banner
         data-paper="too-many"
-        text={sentences(t('pile_total', { total }), t('pile_exceeds', { people }))}
+        text={sentences(t('pile_total', { total }), t('pile_exceeds', { people: exceeded }))}
         list={[entry]}
       />
     );
@@ -143,8 +142,7 @@ export function PaperBanner({ item }) {
         list={[entry]}
       />
     );
-  const awaited = isByTables(item) ? (item.options?.length ?? 0) : peopleIn(state);
-  if (hasLostPhones(state) && total < awaited)
+  if (hasLostPhones(state) && !complete && (isByTables(item) || total < (state.room.attendance?.recorded ?? 0)))
     return (
       <Banner
         data-paper="phones-lost"
@@ -153,12 +151,11 @@ export function PaperBanner({ item }) {
         list={[paperOnlyButton(desk, item)]}
       />
     );
-  const papers = awaitedPapers(state, item);
-  if (papers === 0) return null;
+  if (!awaits_papers) return null;
   return (
     <Banner
       data-paper="awaited"
-      text={sentences(`${t('paper_waiting', { count: papers })}.`, item.ends !== undefined && t('paper_timer_waits'))}
+      text={sentences(t('paper_awaited'), item.ends !== undefined && t('paper_timer_waits'))}
       list={[entry]}
     />
   );

@@ -1,20 +1,23 @@
 // The piles of a round, and what can be done with each.
 
+import { isPaperOnly } from '../../shared/paper.js';
 import { Buttons } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { confirmDialog } from '../components/dialog.jsx';
 import { Note } from '../components/text.jsx';
 import { askOrThrow } from '../state/ask.js';
-import { ballotsIn, peopleIn, pilesOf } from './rounds.js';
+import { isPresent } from '../state/turnout.js';
+import { ballotsIn, pilesOf } from './rounds.js';
 
 /** @typedef {import('./drafts.js').Draft} Draft */
 
 /** What to know before so many papers are added. @param {{item: Item, count: number}} props */
 export function PileWarnings({ item, count }) {
   const { t, state, role } = useDesk(),
-    { head_count, group_limit = 1, admission } = state.workshop ?? {};
+    { group_limit = 1 } = state.workshop ?? {},
+    { of = 0, recorded = 0 } = state.room.attendance ?? {};
   const total = ballotsIn(state, item) + count,
-    people = head_count ?? (admission === 'cards' ? 0 : peopleIn(state)),
+    people = isPresent(state.room.attendance) ? of : isPaperOnly(item) ? recorded : 0,
     sum = t('pile_total', { total });
   return (
     <>

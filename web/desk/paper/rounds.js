@@ -1,7 +1,6 @@
 // Which votes take paper ballots, and where their piles stand. Pure.
 
-import { hasPaperBallot } from '../../shared/awaited_papers.js';
-import { isPaperOnly } from '../../shared/paper.js';
+import { hasPaperBallot, isPaperOnly } from '../../shared/paper.js';
 import { itemsInOrder, tallyOf } from '../../shared/store.js';
 
 /** @param {Item} item */
@@ -29,12 +28,13 @@ export const groupsOn = (state, item) => (item.secrecy === 'secret' ? [] : (stat
 /** @param {State} state @param {Item} item */
 export const ballotsIn = (state, item) => tallyOf(state, item.id)?.ballots ?? currentRound(item)?.ballots ?? 0;
 
-/** @param {State} state */
-export const peopleIn = ({ room }) => room.people ?? room.voters;
+/** A few connections may outlast the Wi-Fi, such as a tab on this computer. @param {State} state */
+export const hasLostPhones = ({ room: { attendance, connected } }) =>
+  !!attendance && attendance.recorded >= 3 && connected <= attendance.recorded / 5;
 
 /** After a paper-only round the next vote is one too, until most phones are back. @param {State} state @param {Item} item */
 export function opensOnPaper(state, item) {
   if (item.status !== 'waiting' || usesPaper(item)) return isPaperOnly(item);
   const held = itemsInOrder(state).flatMap(({ rounds = [] }) => rounds.filter(({ status }) => status !== 'waiting'));
-  return held.pop()?.paper === 'only' && state.room.connected <= peopleIn(state) / 2;
+  return held.pop()?.paper === 'only' && state.room.connected <= (state.room.attendance?.recorded ?? 0) / 2;
 }

@@ -7,10 +7,11 @@ import { useDesk } from '../components/context.js';
 import { Checkbox, SelectField, TextField } from '../components/fields.jsx';
 import { AT_LEAST, CATEGORIES, ELECTORATE, SWOT_CATEGORIES } from '../editor/catalogue.js';
 import { fieldKey } from '../editor/mistakes.js';
-import { quorumName } from '../meeting/meeting_dialog.jsx';
+import { quorumChoice, quorumName } from '../editor/quorum_choice.js';
 import { isDecision } from '../meeting/rules.js';
 import { majorityExample } from '../meeting/vote_rules.jsx';
 import { kindOfDraft, pickIn, rulesOf } from './item_draft.js';
+import { followSeats } from './election_seats.js';
 import { NumberField, useDraft } from './text_field.jsx';
 
 /** @typedef {import('./item_draft.js').Draft} Draft */
@@ -28,7 +29,7 @@ const valueOf = (draft, field) => (ELECTORATE.includes(field) ? draft.electorate
 
 /** @param {I18n} i18n @param {Field} field @param {string} value */
 function choiceName(i18n, { name, values = [] }, value) {
-  if (name === 'quorum' && String(value) === '0') return i18n.t('choice_quorum_none');
+  if (name === 'quorum') return quorumName(i18n, String(value) === '0' ? '' : value);
   if (!values.includes(value)) return value;
   const share = value.replace(AT_LEAST, '').replace('/', '_');
   return i18n.t(`choice_${value.startsWith(AT_LEAST) ? 'at_least' : name}_${share || 'none'}`);
@@ -45,7 +46,7 @@ function ChoiceField({ draft, field, ...own }) {
     usual =
       field.name === 'quorum' &&
       isDecision({ ...draft.value, method: draft.method }) &&
-      state.workshop?.meeting?.quorum;
+      quorumChoice(state.workshop?.meeting);
   if (isUnused(draft, field)) return null;
   /** @type {[string, string][]} */
   const options = [...new Set([...(field.values ?? []), ...(usual ? ['0'] : []), value])].map((each) => [
@@ -169,7 +170,7 @@ export function RuleField({ draft, field }) {
       (now) =>
         ELECTORATE.includes(field)
           ? { ...now, electorate: { ...now.electorate, [name]: next } }
-          : { ...now, rules: { ...now.rules, [now.method]: { ...rulesOf(now), [name]: next } } },
+          : followSeats(now, { ...now, rules: { ...now.rules, [now.method]: { ...rulesOf(now), [name]: next } } }),
       typing,
     );
   if (type === 'categories') return <Categories {...{ draft, value, set }} />;

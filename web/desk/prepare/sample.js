@@ -152,6 +152,7 @@ function sampleTally(item, lang) {
     entry: 0,
     ballots,
     voters: ballots + 3,
+    attendance: { voted: ballots, of: ballots + 3, source: 'joined' },
     result: /** @type {any} */ (result),
     sheet: { lines: form?.result === 'histogram' ? sampleHistogram(item) : lines },
   };
@@ -182,7 +183,8 @@ function projectedVote(item, workshop, lang, phase) {
   if (display === 'every' || item.method === 'sheets') return [open, tally];
   if (display !== 'batches') return [open, { ...tally, result: undefined, sheet: undefined }];
   const held = batchSizeOf(workshop, item);
-  return [open, { ...tally, ballots: tally.ballots + held, voters: tally.voters + held }];
+  const [ballots, voters] = [tally.ballots + held, tally.voters + held];
+  return [open, { ...tally, ballots, voters, attendance: { voted: ballots, of: voters, source: 'joined' } }];
 }
 
 /**
@@ -217,7 +219,7 @@ export function sampleWelcome({ workshop, stage: { theme, corner }, join }, edit
       },
     },
     tallies: tally ? [tally] : [],
-    room: { connected: voters, here: voters, voters, voted: tally?.ballots ?? 0, item: item.id, saving: true },
+    room: { connected: voters, voters, voted: tally?.ballots ?? 0, item: item.id, saving: true },
     questions: { entry: 0, list, more: 0 },
     join,
   };

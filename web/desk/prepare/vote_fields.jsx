@@ -352,9 +352,12 @@ function Settings({ draft }) {
     rules = purpose === 'motion' ? folded.filter(({ name }) => name.startsWith('majority')) : folded;
   return (
     <>
-      {kind.fields.map(
-        (field) => !folded.includes(field) && <RuleField key={`${method}/${field.name}`} draft={draft} field={field} />,
-      )}
+      {kind.fields
+        .filter((field) => !folded.includes(field))
+        .map((field) => (
+          // Typing the seats of an election can change its method, and the field must keep the focus.
+          <RuleField key={field.name === 'seats' ? 'seats' : `${method}/${field.name}`} draft={draft} field={field} />
+        ))}
       {value.role === 'election' && method === 'plurality' && rulesOf(draft).seats > 1 && (
         <p class="small soft">{t('election_one_vote', { type: t('name_approval') })}</p>
       )}

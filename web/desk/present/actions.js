@@ -23,7 +23,7 @@ import { isSurvey } from '../survey/survey.js';
 import { surveyStep } from '../survey/survey_step.js';
 import { pollLeftBehind } from '../state/closing.js';
 import { isCollecting } from '../state/collecting.js';
-import { missingWords, turnoutOf } from '../state/turnout.js';
+import { missingWords } from '../state/turnout.js';
 import { collectsIdeas, hasBoard } from '../board/rules.js';
 import { closingWarning } from '../state/closing.js';
 import { canReopen, hasBallots, isArmed, isCarrying, isWritten, roundOf, takesHands } from '../state/ui.js';
@@ -127,7 +127,7 @@ export const toRecords = ({ i18n, change }) => ({
 /** @param {Desk} desk @param {Item} item @returns {Pick<ButtonProps, 'label' | 'detail' | 'tone' | 'busy'>} */
 function closing({ i18n, state, ui, clock }, item) {
   if (isCollecting(item, clock())) return { label: i18n.t('collecting'), busy: true };
-  const detail = missingWords(i18n, item, turnoutOf(state, item));
+  const detail = missingWords(i18n, state, item);
   if (!isArmed(ui, item, clock())) return { label: i18n.t(verbOf(item, 'act_close')), detail };
   if (hasTooFewToClose(state, item))
     return { tone: 'warn', label: i18n.t('close_anyway'), detail: i18n.t('stays_hidden') };

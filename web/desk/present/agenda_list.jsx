@@ -5,7 +5,7 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import { isByTables } from '../../shared/projects.js';
 import { ruleParts } from '../../shared/rules.js';
 import { badgeText } from '../../shared/secrecy.js';
-import { itemsInOrder, tallyOf } from '../../shared/store.js';
+import { itemsInOrder } from '../../shared/store.js';
 import { Buttons, Icon } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { showDialog } from '../components/dialog.jsx';
@@ -16,8 +16,8 @@ import { changesOf } from '../ideas/source_changes.js';
 import { DraftList } from '../prepare/draft_list.jsx';
 import { trackButtons } from '../projects/track_buttons.js';
 import { isShown, isWaitingForOptions } from '../state/steps.js';
-import { turnoutOf } from '../state/turnout.js';
-import { roundOf, selecting } from '../state/ui.js';
+import { attendanceOf } from '../state/turnout.js';
+import { selecting } from '../state/ui.js';
 import { QuickQuestion } from './quick_question.jsx';
 
 /** @param {{current: Item | null | undefined, only?: (item: Item) => boolean}} props */
@@ -110,7 +110,7 @@ function Row({ row, number, items, current }) {
 function factsOf({ i18n, state }, item) {
   if (item.kind !== 'vote') return [i18n.t(item.questions ? 'qa_title' : `kind_${item.kind}`)];
   if (isWaitingForOptions(item)) return [badgeText(i18n, item), i18n.t('waits_options')];
-  const n = tallyOf(state, item.id) ? turnoutOf(state, item).voted : (roundOf(item, item.round)?.ballots ?? 0),
+  const n = attendanceOf(state, item).voted,
     is_waiting = item.status === 'waiting';
   return [
     changesOf(state, item) && i18n.t('is_outdated'),

@@ -5,10 +5,10 @@ import { Button, Buttons, IconButton } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { Menu } from '../components/menu.jsx';
 import { paperActs } from '../paper/steps.js';
-import { turnoutOf, turnoutWords } from '../state/turnout.js';
-import { isArmed, projectsOldRound, turnoutRound, viewedRound } from '../state/ui.js';
+import { isArmed, projectsOldRound, viewedRound } from '../state/ui.js';
 import { others, primary, reasonsActs, roundActs, toRecords } from './actions.js';
 import { Countdown } from './countdown.jsx';
+import { describePeople } from './people.js';
 import { pageButtons } from './projector_buttons.js';
 
 /** The rest go into the menu. */
@@ -36,8 +36,7 @@ export function Controls({ item, offers_details }) {
   };
   const steps = [...(projectsOldRound(state, item) ? [show_current] : []), ...others(desk, item).map(withRound)],
     beside = steps.filter(({ act }) => !ALWAYS_IN_MENU.includes(act)).slice(0, BESIDE_MAX),
-    [back, forward] = pageButtons(desk),
-    has_begun = item.kind === 'vote' && item.status !== 'waiting';
+    [back, forward] = pageButtons(desk);
   /** @type {ButtonProps} */
   const details = {
     act: 'details',
@@ -55,11 +54,7 @@ export function Controls({ item, offers_details }) {
   return (
     <div class="controls">
       {ui.timing && item.status === 'open' && <Countdown key={item.id} item={item} />}
-      <p class="turnout-mini num">
-        {has_begun
-          ? turnoutWords(i18n, item, turnoutOf(state, item, turnoutRound(item, ui)))
-          : t('people_connected', { n: state.room.connected })}
-      </p>
+      <p class="turnout-mini num">{describePeople(desk, item.kind === 'vote' ? item : null).line}</p>
       <div class="acts-main" onClickCapture={ignoreDoubleClick}>
         {back && <IconButton {...back} icon="back" />}
         <Button {...withRound(primary(desk, item) ?? toRecords(desk))} />

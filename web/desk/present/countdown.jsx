@@ -6,7 +6,8 @@ import { isByTables } from '../../shared/projects.js';
 import { Button, Buttons } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { Checkbox } from '../components/fields.jsx';
-import { ErrorText } from '../components/text.jsx';
+import { ErrorText, Note } from '../components/text.jsx';
+import { atZero } from '../state/closing.js';
 
 const PRESET_SECONDS = [30, 60, 120, 180, 300];
 const AT_ZERO = /** @type {const} */ (['warn', 'close']);
@@ -20,15 +21,16 @@ function secondsOf(typed) {
 
 /** @param {{item: Item}} props */
 export function Countdown({ item }) {
-  const { t, i18n, clock, perform, change } = useDesk();
+  const { t, i18n, state, clock, perform, change } = useDesk();
   const [then, setThen] = useState(item.then ?? 'warn'),
     [minutes, setMinutes] = useState(''),
     [is_wrong, setWrong] = useState(false);
   const left = item.ends === undefined ? null : Math.max(0, item.ends - clock()),
-    more = isByTables(item) ? 5 : 1;
+    more = isByTables(item) ? 5 : 1,
+    may_close = atZero(state, item, 'close') === 'close';
   /** @param {number} seconds */
   function start(seconds) {
-    perform({ do: 'countdown', item: item.id, seconds, then });
+    perform({ do: 'countdown', item: item.id, seconds, then: atZero(state, item, then) });
     change({ timing: false });
   }
   function startTyped() {
@@ -78,20 +80,24 @@ export function Countdown({ item }) {
         <Button act="countdown-start" label={t('countdown_start')} run={startTyped} />
       </div>
       <ErrorText>{is_wrong && t('countdown_wrong')}</ErrorText>
-      <div class="row" role="radiogroup" aria-label={t('at_zero')}>
-        <span class="small soft">{t('at_zero')}</span>
-        {AT_ZERO.map((value) => (
-          <Checkbox
-            key={value}
-            type="radio"
-            name="countdown-then"
-            act={`then-${value}`}
-            label={t(`then_${value}`)}
-            checked={then === value}
-            onChange={() => setThen(value)}
-          />
-        ))}
-      </div>
+      {may_close ? (
+        <div class="row" role="radiogroup" aria-label={t('at_zero')}>
+          <span class="small soft">{t('at_zero')}</span>
+          {AT_ZERO.map((value) => (
+            <Checkbox
+              key={value}
+              type="radio"
+              name="countdown-then"
+              act={`then-${value}`}
+              label={t(`then_${value}`)}
+              checked={then === value}
+              onChange={() => setThen(value)}
+            />
+          ))}
+        </div>
+      ) : (
+        <Note data-part="timer-warns" text={t('timer_only_warns')} />
+      )}
     </section>
   );
 }

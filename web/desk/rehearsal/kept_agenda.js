@@ -14,10 +14,11 @@ import { isEqual } from '../editor/merge_edit.js';
 export function keptAgenda(rehearsal, original) {
   const settings = { ...rehearsal.settings },
     admission = settings.admission ?? original?.settings?.admission,
-    quorum = original?.meeting?.members ? undefined : original?.meeting?.quorum;
+    { members, quorum, quorum_rule } = original?.meeting ?? {};
   return {
     ...rehearsal,
-    ...(quorum !== undefined && { meeting: { quorum, ...rehearsal.meeting } }),
+    ...(quorum !== undefined &&
+      !members && { meeting: { quorum, ...(quorum_rule ? { quorum_rule } : {}), ...rehearsal.meeting } }),
     sample: original?.sample ?? false,
     settings: admission === undefined ? settings : { ...settings, admission },
   };

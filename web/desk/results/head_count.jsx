@@ -7,8 +7,7 @@ import { Button } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { TextField } from '../components/fields.jsx';
 import { Note } from '../components/text.jsx';
-
-const HEAD_COUNT_MAX = 1_000_000;
+import { HEAD_COUNT_MAX } from '../meeting/head_count_dialog.jsx';
 
 export function HeadCount() {
   const { t, state, perform } = useDesk(),

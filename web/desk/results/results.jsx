@@ -12,7 +12,7 @@ import { Note } from '../components/text.jsx';
 import { consoleDownloads } from '../plan/downloads.js';
 import { ProjectorPreview } from '../prepare/preview.jsx';
 import { AgendaList } from '../present/agenda_list.jsx';
-import { turnoutOf, turnoutWords } from '../state/turnout.js';
+import { attendanceOf, turnoutWords } from '../state/turnout.js';
 import { currentItem, viewedRound } from '../state/ui.js';
 import { chartButtons } from './chart_buttons.js';
 import { HeadCount } from './head_count.jsx';
@@ -49,7 +49,7 @@ export function Results() {
         {item ? (
           <>
             <ItemHeading item={item} round={round} />
-            <Note data-part="turnout" text={turnoutWords(desk.i18n, item, turnoutOf(state, item, round))} />
+            <Note data-part="turnout" text={turnoutWords(desk.i18n, item, attendanceOf(state, item, round))} />
             {has_chart && PROJECTED_FORMS.includes(item.form?.result ?? '') && <ProjectorPreview {...shown} />}
             <VoteResult key={item.id} item={item} tools={has_chart ? chartButtons(desk, shown) : []} />
             <RoleField item={item} />

@@ -6,7 +6,7 @@ import { confirmDialog, showDialog } from '../components/dialog.jsx';
 import { openImportDialog } from '../deck/deck_dialogs.jsx';
 import { openAmendForm } from '../editor/amend_form.jsx';
 import { openWorkshopForm } from '../settings/settings_dialog.jsx';
-import { checkThosePresent } from '../meeting/present_check.js';
+import { closeUnlessProxiesAreMissing, confirmThosePresent } from '../meeting/present_check.jsx';
 import { askAboutPiles, askForPaperOnly, openTeller } from '../paper/dialogs.jsx';
 import { PrintBallotsDialog } from '../paper/print_dialog.jsx';
 import { addVote, editCosts, editItem } from '../prepare/commands.js';
@@ -43,7 +43,8 @@ export function createDialogs(desk) {
     teller: (item) => openTeller(desk, item),
     paperOnly: keepingPlan((item) => askForPaperOnly(desk, item)),
     unfinishedPiles: (item) => askAboutPiles(desk, item),
-    thosePresent: (item) => checkThosePresent(desk, item, () => desk.commands.sendClose(item)),
+    thosePresent: (item) => confirmThosePresent(desk, item),
+    unusedProxies: (item) => closeUnlessProxiesAreMissing(desk, item),
     startSurvey: opening(StartDialog),
     endSurvey: opening(EndDialog),
     useSurvey: () => openUseDialog(desk),

@@ -9,7 +9,6 @@ import { nameTab } from '../../shared/tab.js';
 import { ADDRESS, ARRIVALS, PING, PONG, ROOM, WELCOME } from '../../shared/wire.js';
 import { createTeamwork } from '../assistant/teamwork.js';
 import { createSorting } from '../board/board_dialog.jsx';
-import { createCheckedIn } from '../cards/checked_in.js';
 import { createCommands } from '../commands.js';
 import { HostContext } from '../components/context.js';
 import { watchFileDrops } from '../deck/deck_dialogs.jsx';
@@ -63,7 +62,6 @@ export function openConsole({ root, code, key, i18n, storage, theme }) {
     onMessage(message) {
       if (message.type === WELCOME) message.workshop.items = restoreItems(message.workshop.items);
       older_tallies.hear(message);
-      checked_in.addTo(message);
       if (!isIdleHeartbeat(message)) store.dispatch(message);
       if (message.type === WELCOME) welcome();
       if (message.type === PONG && typeof message.t === 'number')
@@ -127,8 +125,6 @@ export function openConsole({ root, code, key, i18n, storage, theme }) {
     latency: () => (delays.length === 0 ? null : [...delays].sort((a, b) => a - b)[delays.length >> 1]),
   });
   Object.assign(desk, teamwork.shared);
-  const checked_in = createCheckedIn(desk, store.dispatch);
-  desk.countCheckedIn = checked_in.count;
   desk.dialogs = createDialogs(desk);
   desk.commands = createCommands(desk, desk.dialogs);
   desk.sorting = createSorting(desk);
@@ -200,8 +196,8 @@ export function openConsole({ root, code, key, i18n, storage, theme }) {
   });
   setInterval(() => {
     acts.expire();
-    if (ui.link.phase === 'open') checked_in.refresh();
     const item = store.state.welcomed ? currentItem(store.state, ui) : null;
+    if (item && ui.link.phase === 'open') desk.commands.holdTimer(item);
     if (item?.ends !== undefined || ui.armed || desk.notices.busy || acts.size > 0) store.schedule();
     if (ui.armed && socket.now() >= ui.armed.until) ui = { ...ui, armed: null };
   }, TICK_MS);

@@ -1,9 +1,8 @@
 // When closing a vote needs a second press, and when moving on closes it. Pure.
 
-import { awaitedPapers } from '../../shared/awaited_papers.js';
-import { quorumCount } from '../../shared/electorate.js';
 import { isByTables } from '../../shared/projects.js';
-import { isAnyoneMissing, missingWords, turnoutOf } from './turnout.js';
+import { progressOf } from '../projects/model.js';
+import { attendanceOf, cutOffIn, missingWords } from './turnout.js';
 import { hasTooFewToClose } from './warnings.js';
 
 /** Closing it early costs little: it decides nothing, and it can be reopened, which a secret vote cannot. @param {Item} item */
@@ -11,19 +10,24 @@ export const isPlainPoll = (item) =>
   item.kind === 'vote' && !item.decides && item.secrecy !== 'secret' && !isByTables(item);
 
 /** @param {State} state @param {Item} item */
-export const lacksQuorum = (state, item) => turnoutOf(state, item).voted < (quorumCount(state, item)?.needed ?? 0);
+export const lacksQuorum = (state, item) => attendanceOf(state, item).quorum_met === false;
 
 /** Why closing needs a second press. @param {I18n} i18n @param {State} state @param {Item} item */
 export function closingWarning(i18n, state, item) {
-  if (!lacksQuorum(state, item)) return missingWords(i18n, item, turnoutOf(state, item));
+  if (!lacksQuorum(state, item)) return missingWords(i18n, state, item);
   return i18n.t(item.secrecy === 'secret' ? 'close_no_quorum_secret' : 'close_no_quorum');
 }
 
 /** @param {State} state @param {Item} item */
-export const asksBeforeClosing = (state, item) =>
-  awaitedPapers(state, item) > 0 ||
-  (!isPlainPoll(item) &&
-    (hasTooFewToClose(state, item) || lacksQuorum(state, item) || isAnyoneMissing(turnoutOf(state, item))));
+export function asksBeforeClosing(state, item) {
+  const { awaits_papers = false, complete } = attendanceOf(state, item);
+  if (awaits_papers || isPlainPoll(item)) return awaits_papers;
+  const is_unfinished = !complete || progressOf(state, item, item.round).incomplete > 0 || cutOffIn(state, item) > 0;
+  return is_unfinished || hasTooFewToClose(state, item) || lacksQuorum(state, item);
+}
+
+/** What a countdown may do at zero. @param {State} state @param {Item} item @param {'warn' | 'close'} [wanted] */
+export const atZero = (state, item, wanted = 'warn') => (attendanceOf(state, item).holds_timer ? 'warn' : wanted);
 
 /**
  * The open poll on the projector, if showing `target` moves past it. A look back and a quick question only interrupt it.
@@ -33,6 +37,6 @@ export function pollLeftBehind(state, target) {
   const { items, order, stage, workshop } = state,
     poll = items[stage.item ?? ''];
   if (poll?.status !== 'open' || !isPlainPoll(poll) || workshop?.self_paced) return undefined;
-  if (awaitedPapers(state, poll) > 0) return undefined;
+  if (attendanceOf(state, poll).awaits_papers) return undefined;
   return order.indexOf(target) > order.indexOf(poll.id) ? poll : undefined;
 }

@@ -13,7 +13,6 @@
  * @property {(part: Partial<Ui>) => void} change
  * @property {(act: Act) => Promise<Answer>} ask sends an act; the caller shows a refusal
  * @property {(act: Act) => Promise<Answer>} perform sends an act; a refusal is shown by itself
- * @property {(list: Parameters<typeof import('../cards/attendees.js').attendeesOf>[0]) => void} countCheckedIn takes the number present from a list that was just read
  * @property {(host: string) => void} sendPhonesTo an address of the server
  * @property {(item: string, round: number) => Promise<import('../access/latecomers_dialog.jsx').Moment[]>} arrivals when the voters of a round came
  * @property {(does: Act['do'] | import('./steps.js').Step['do'], item?: string) => boolean} pending
@@ -40,7 +39,7 @@
  * @property {typeof import('../editor/stock_texts.js').stockMessage} stockMessage for bundles, whose own copy has loaded nothing
  */
 /** @typedef {'keys' | 'addresses' | 'tablet' | 'printBallots' | 'cards' | 'newVote' | 'importDeck' | 'workshop' | `${'start' | 'end' | 'use'}Survey`} WorkshopDialog */
-/** @typedef {'reopen' | 'thosePresent' | 'teller' | 'paperOnly' | 'unfinishedPiles' | 'printBallot' | 'edit' | 'amend' | 'annul' | 'latecomers' | 'typingErrors' | 'round' | 'reasons'} ItemDialog */
+/** @typedef {'reopen' | 'thosePresent' | 'unusedProxies' | 'teller' | 'paperOnly' | 'unfinishedPiles' | 'printBallot' | 'edit' | 'amend' | 'annul' | 'latecomers' | 'typingErrors' | 'round' | 'reasons'} ItemDialog */
 /** @typedef {(what: Record<string, any>, after: string | null) => void} CostsDialog of a budget vote whose options came from another one; `after` which item it is new */
 /** @typedef {Record<WorkshopDialog, () => void> & Record<ItemDialog, (item: Item) => void> & {costs: CostsDialog}} Dialogs */
 

@@ -60,14 +60,10 @@ export function questionProgress(state, item) {
   const tally = tallyOf(state, item.id),
     ballots = tally?.ballots ?? 0,
     turnout = item.secrecy === 'secret' && item.status !== 'closed' ? undefined : tally?.result?.turnout;
-  const voters = Math.max(
-    tally?.voters ?? 0,
-    item.status === 'closed' || item.params?.eligible ? 0 : state.room.voters,
-  );
   return {
     answered: turnout?.counted ?? ballots,
     skipped: turnout?.empty ?? (ballots === 0 ? 0 : null),
-    not_reached: Math.max(0, voters - ballots),
+    not_reached: tally?.attendance?.missing ?? 0,
   };
 }
 

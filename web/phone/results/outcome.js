@@ -14,6 +14,7 @@ import { showsCheckCode } from '../../shared/purpose.js';
 import { ballotsCast, coverageText, includesBallot, isWithheld, pendingText } from '../../shared/result_status.js';
 import { verdictText } from '../../shared/sheet.js';
 import { tallyOf, withoutEmptyResult } from '../../shared/store.js';
+import { turnoutText } from '../../shared/turnout_text.js';
 import { checkOf, createCode } from '../parts.js';
 import { createSegments } from '../segments.js';
 import { createBreakdown } from './breakdown.js';
@@ -154,19 +155,20 @@ function marksOf(i18n, item, mine, kindOf) {
 }
 
 /** How many took part, and what shares are shares of where it is not these. @param {I18n} i18n @param {Item} item @param {import('../../shared/wire.js').Tally} tally @param {boolean} final */
-function baseText(i18n, { form }, tally, final) {
-  const { ballots, voters, result } = tally;
-  const { base, turnout } = /** @type {import('../../shared/wire.js').Result} */ (result),
-    people = { voted: ballots, voters };
-  const took_part = abstentionsIn(turnout)
-    ? i18n.t('took_part_but', {
-        ...people,
-        votes: i18n.t('ballots', { n: turnout.counted }),
-        silent: i18n.t('abstentions', { n: abstentionsIn(turnout) }),
-      })
-    : i18n.t('took_part', people);
+function baseText(i18n, item, tally, final) {
+  const { form } = item,
+    { base, turnout } = /** @type {import('../../shared/wire.js').Result} */ (tally.result),
+    // Whoever had no idea to add did not abstain.
+    abstentions = form?.ballot === 'texts' ? 0 : abstentionsIn(turnout),
+    { spoiled = 0 } = turnout;
+  const ballots = [
+    tally.attendance && turnoutText(i18n, item, tally.attendance),
+    abstentions + spoiled > 0 && i18n.t('ballots', { n: turnout.counted }),
+    abstentions > 0 && i18n.t('abstentions', { n: abstentions }),
+    spoiled > 0 && i18n.t('spoiled_papers', { n: spoiled }),
+  ];
   return [
-    final && took_part, // until then the room's turnout says it
+    ...(final ? ballots : []), // until then the room's turnout says it
     form?.shares && base.of !== 'voters' && !isWithheld(tally) && i18n.t('base_dots', { n: toNumber(base.value) }),
   ]
     .filter(Boolean)

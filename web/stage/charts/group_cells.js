@@ -8,7 +8,7 @@ import { stacksOf } from '../../shared/stacks.js';
 /** @typedef {import('../../shared/wire.js').Result} Result */
 /** @typedef {import('../../shared/wire.js').Item} Item */
 /** @typedef {import('../../shared/wire.js').GroupFigure} GroupFigure */
-/** @typedef {{id: string, ballots: number, voters: number, result: Result, figures: GroupFigure[], merged: string[]}} Column */
+/** @typedef {{id: string, ballots: number, of?: number, result: Result, figures: GroupFigure[], merged: string[]}} Column */
 /** @typedef {{text: string, fill: number, top: boolean}} Cell `fill` between 0 and 1 */
 
 export const EVERYONE = 'everyone'; // the column of the whole room
@@ -46,7 +46,7 @@ export function ratedBy(item, all) {
 }
 
 /** @param {import('../../shared/wire.js').Tally} tally @param {Result} all @returns {Column[]} */
-export function columnsOf({ ballots, voters, groups, sheet }, all) {
+export function columnsOf({ ballots, attendance, groups, sheet }, all) {
   const stacks = all.topics ? stacksOf(all) : [];
   /** A row that names a topic counts all of its ideas. @param {Result} result @returns {Result} */
   function byTopic(result) {
@@ -67,7 +67,14 @@ export function columnsOf({ ballots, voters, groups, sheet }, all) {
       winners: stacks.filter((_, at) => sums[at] === most).map(({ term }) => term),
     };
   }
-  const everyone = { id: EVERYONE, ballots, voters, result: byTopic(all), figures: sheet?.figures ?? [], merged: [] };
+  const everyone = {
+    id: EVERYONE,
+    ballots,
+    of: attendance?.of,
+    result: byTopic(all),
+    figures: sheet?.figures ?? [],
+    merged: [],
+  };
   return [
     everyone,
     ...(groups ?? []).flatMap((group) =>

@@ -16,7 +16,7 @@ function VoteStatus({ scene, state, since }) {
   const { item, round, status, view, tally } = scene,
     { text, is } = statusOf(i18n, scene),
     secrecy = badgeText(i18n, item),
-    quorum = pendingQuorumText(i18n, scene, state, since),
+    quorum = pendingQuorumText(i18n, scene),
     has_chart = status !== 'waiting' && ['results', 'closed', 'groups'].includes(view),
     coverage = has_chart && item && tally && coverageText(i18n, state, item, tally, tally.ballots + since);
   return (

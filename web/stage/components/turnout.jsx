@@ -1,40 +1,44 @@
 import { channelWords } from '../../shared/channels.js';
+import { turnoutText } from '../../shared/turnout_text.js';
 import { useProjector } from '../context.js';
-import { shownTurnout } from '../turnout.js';
+
+/** Marks the place of the large number in the sentence. */
+const NUMBER = '\ufffc';
 
 /**
- * "87 of 142 have voted": large while the results are hidden, and small in the status line.
+ * "Voted: 87 of 142 present": large while the results are hidden, and small in the status line.
  * @param {Omit<import('../context.js').ViewProps, 'plan'> & {size: 'hero' | 'line'}} props
  */
-export function Turnout({ scene, state, since, size }) {
-  const { i18n } = useProjector();
-  const { voted, voters, key } = shownTurnout(scene, state),
-    is_open = scene.status === 'open',
-    sentence = i18n.t(key, { n: voted, voters });
+export function Turnout({ scene, since, size }) {
+  const { i18n } = useProjector(),
+    { item, tally } = scene;
+  if (!item || !tally?.attendance) return null;
+  const { voted, of, source } = tally.attendance,
+    [before, after] = turnoutText(i18n, item, tally.attendance, NUMBER).split(`\u2068${NUMBER}\u2069`);
   return (
     <div
       class={`turnout turnout-${size}`}
-      data-fact={scene.view === 'closed' && voters > 0 ? 'turnout' : undefined}
+      data-fact={scene.view === 'closed' && voted + (of ?? 0) > 0 ? 'turnout' : undefined}
       data-voted={voted}
-      data-voters={voters}
+      data-voters={of ?? voted}
     >
-      {is_open && voters === 0 ? (
+      {source === 'joined' && of === 0 ? (
         <p class="turnout-text">{i18n.t('nobody_here')}</p>
       ) : (
-        // The number begins the sentence, which is marked if it is English on a right-to-left page.
-        <p class="turnout-text" dir={sentence.startsWith('\u200e') ? 'ltr' : undefined}>
-          <b class="turnout-number num">{i18n.number(voted)}</b> {sentence}
+        // A sentence from another catalogue is marked if it is English on a right-to-left page.
+        <p class="turnout-text" dir={before.startsWith('\u200e') ? 'ltr' : undefined}>
+          {before}
+          <b class="turnout-number num">{i18n.number(voted)}</b>
+          {after}
         </p>
       )}
-      {(is_open || size === 'hero') && (
+      {of !== undefined && (scene.view !== 'closed' || size === 'hero') && (
         <div class="meter" aria-hidden="true">
-          <span class="meter-fill" style={{ '--share': voters > 0 ? (voted / voters).toFixed(4) : 0 }} />
+          <span class="meter-fill" style={{ '--share': of > 0 ? (voted / of).toFixed(4) : 0 }} />
         </div>
       )}
-      {scene.tally?.channels && (
-        <p class="turnout-channels">
-          {channelWords(i18n, scene.tally.channels, scene.item?.rounds?.[scene.tally.round - 1])}
-        </p>
+      {tally.channels && (
+        <p class="turnout-channels">{channelWords(i18n, tally.channels, item.rounds?.[tally.round - 1])}</p>
       )}
       {scene.frozen && (
         <p class="turnout-since" data-since={since}>

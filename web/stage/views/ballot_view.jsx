@@ -15,7 +15,6 @@ import { usePage, useProjector } from '../context.js';
 import { isLookingBack } from '../heading.js';
 import { needsOptionNumbers } from '../facts.js';
 import { sizesFrom } from '../fit.js';
-import { shownTurnout } from '../turnout.js';
 import { useFit } from '../use_fit.js';
 import { Briefing } from './briefing.jsx';
 import { ENVELOPES_MAX, envelopeGrid, lastText } from './idea_layouts.js';
@@ -143,7 +142,7 @@ export function EnvelopesView(props) {
   const { i18n, now } = useProjector();
   const { scene, state } = props,
     { room } = state,
-    { voted, voters } = shownTurnout(scene, state),
+    { voted = 0, of = voted } = scene.tally?.attendance ?? {},
     options = scene.status !== 'closed' && isPaperOnly(scene.item) ? scene.item?.reasons : undefined;
   let standing = '';
   if (scene.status === 'closed')
@@ -155,7 +154,7 @@ export function EnvelopesView(props) {
       {options?.length ? (
         <Options options={options} numbered={false} />
       ) : (
-        <Envelopes count={voted} expected={scene.status === 'closed' ? voted : voters} />
+        <Envelopes count={voted} expected={scene.status === 'closed' ? voted : of} />
       )}
     </Voting>
   );

@@ -1,6 +1,7 @@
 // The same vote as each stakeholder group saw it.
 
 import { sampleSizeOf } from '../../shared/histogram.js';
+import { outOfText } from '../../shared/turnout_text.js';
 import { ChartArea } from '../charts/chart.jsx';
 import { EVERYONE, columnsOf, ratedBy } from '../charts/group_cells.js';
 import { HeatMap } from '../charts/heat_map.jsx';
@@ -40,11 +41,7 @@ export function GroupsView({ scene, state, since }) {
   const columns = columnsOf(tally, tally.result).map((column) => ({
     ...column,
     name: nameOf(column.id),
-    // While the vote is open, the number present changes with every phone.
-    turnout:
-      status === 'open'
-        ? i18n.number(sampleSizeOf(item, column))
-        : i18n.t('n_of_m', { a: sampleSizeOf(item, column), b: Math.max(column.voters, column.ballots) }),
+    turnout: outOfText(i18n, sampleSizeOf(item, column), column.of),
   }));
   const merged = columns.flatMap((column) => column.merged).map((id) => nameOf(id).text),
     findings = FINDINGS.flatMap((part) =>

@@ -98,7 +98,7 @@ function createFigure(i18n) {
 const number = {
   verbs: {
     ...{ send: 'number_submit', send_change: 'number_submit', abstain: 'number_skip', counted: 'number_counted' },
-    ...{ open: 'ideas_open', closed: 'ideas_closed', soon: 'ideas_soon', voted_here: 'ideas_here' },
+    ...{ open: 'ideas_open', closed: 'ideas_closed', soon: 'ideas_soon' },
     ...{ unsent: 'survey_unsent', change: 'number_change', keep: 'survey_keep', refused: 'survey_refused' },
     ...{ kept: 'survey_is_sending', abstained: 'survey_skipped', counted_abstain: 'survey_is_skipped' },
     ...{ ask_abstain: 'survey_ask_skip', confirm_abstain: 'survey_confirm_skip', until_close: 'number_until' },

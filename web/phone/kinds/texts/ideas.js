@@ -11,7 +11,6 @@ export const ideas = {
   soon: 'ideas_soon',
   result: 'ideas_all',
   so_far: 'ideas_so_far',
-  voted_here: 'ideas_here',
   send: 'ideas_send',
   send_change: 'ideas_send',
   abstain: 'ideas_abstain',
@@ -39,7 +38,6 @@ export const ideas = {
   closed_unsent_change: 'ideas_closed_change',
   closed_wait: 'ideas_closed_wait',
   missed: 'ideas_missed',
-  took_part_but: 'took_part', // whoever had nothing to add took part
   secrecy_secret: 'ideas_secret',
   secrecy_named: 'ideas_named',
 };

@@ -1,0 +1,133 @@
+// Crosses cards, members, the head count, proxies, the state of the phones and the other ways of voting. In every case, all
+// screens and documents must give the numbers of a small independent model. The short run takes every seventh case.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { isDeepStrictEqual } from 'node:util';
+
+import { describePeople } from '../../web/desk/present/people.js';
+import { asksBeforeClosing, atZero } from '../../web/desk/state/closing.js';
+import { missingWords } from '../../web/desk/state/turnout.js';
+import { tallyOf } from '../../web/shared/store.js';
+import { turnoutText } from '../../web/shared/turnout_text.js';
+import { sceneOf } from '../../web/stage/scene.js';
+import { htmlText } from '../documents/html_text.mjs';
+import { slidesText, wordText } from '../documents/office_text.mjs';
+import { agendaOf, poll } from '../support/agenda.mjs';
+import { assertRecountAgrees } from '../support/piles.mjs';
+import { Server } from '../support/server.mjs';
+import { until } from '../support/until.mjs';
+import { Meeting } from './attendance/meeting.mjs';
+import * as model from './attendance/model.mjs';
+import { i18n } from './rounds/session.mjs';
+import { unzipped } from './word_file.mjs';
+
+/** A server admits only so many new workshops and voters from one address in a minute. */
+const CASES_PER_SERVER = 12;
+const CASES_AT_ONCE = 4;
+
+const plain = (text) => text.replace(/[\u200e\u200f\u2066-\u2069]/gu, '').replace(/\s+/gu, ' ');
+
+/** The console and the projector stay open, so they may need a moment. The phone is opened again. */
+async function assertScreens({ desk, stage, phones: [phone], console: { ui } }, id, expected) {
+  await phone.reload();
+  function sentences() {
+    const item = desk.state.items[id],
+      on_phone = tallyOf(phone.state, id)?.attendance ?? phone.state.room.turnout;
+    return {
+      console: describePeople({ i18n, state: desk.state, ui }, item).line.split(' · ')[0],
+      projector: turnoutText(i18n, item, sceneOf(stage.state).tally.attendance),
+      phone: turnoutText(i18n, item, on_phone),
+      quorum: [desk, stage].map(({ state }) => tallyOf(state, id).attendance.quorum),
+    };
+  }
+  const sentence = model.screenSentence(expected),
+    wanted = { console: sentence, projector: sentence, phone: sentence, quorum: Array(2).fill(expected.quorum) };
+  await until('the screens agree', () => isDeepStrictEqual(sentences(), wanted), { timeoutMs: 5000 }).catch(() => {});
+  assert.deepEqual(sentences(), wanted);
+}
+
+function assertClosingAdvice({ desk: { state }, situation: { channel } }, { voted, of, quorum = 0 }) {
+  const item = state.items.first,
+    is_complete = voted === of,
+    names = missingWords(i18n, state, item),
+    awaits_others = !is_complete && ['paper', 'tablet'].includes(channel);
+  assert.equal(asksBeforeClosing(state, item), !is_complete || voted < quorum, 'closing asks unless all have voted');
+  assert.equal(/Everyone has voted/.test(names), is_complete, names);
+  assert.equal(atZero(state, item, 'close'), awaits_others ? 'warn' : 'close');
+  if (awaits_others && of) assert.match(names, new RegExp(channel));
+}
+
+/** The numbers after each "Ballots", without repeats. */
+const turnoutsIn = (text) => [
+  ...new Set([...plain(text).matchAll(/Ballots:? (\d+(?: of \d+)?)/g)].map(([, numbers]) => numbers)),
+];
+
+async function assertDocuments(meeting, votes) {
+  const numbers = [...new Set(votes.map(({ voted, of }) => (of ? `${voted} of ${of}` : String(voted))))],
+    texts = {
+      minutes: wordText(await meeting.file('minutes.docx')),
+      slides: slidesText(await meeting.file('slides.pptx')),
+      report: htmlText(String(await meeting.file('report.html'))),
+    };
+  for (const [name, text] of Object.entries(texts)) {
+    assert.deepEqual(turnoutsIn(text), numbers, name);
+    const figures = [...plain(text).matchAll(/Participants:? (\d+)|(\d+) people took part/g)].map(([, a, b]) => a ?? b);
+    assert.deepEqual([...new Set(figures)], [String(model.expectedParticipants(meeting.situation))], name);
+  }
+  const sheet = String(unzipped(await meeting.file('log.xlsx')).get('xl/worksheets/sheet1.xml')),
+    cell = (name) => Number(new RegExp(`<c r="${name}"[^>]*><v>([^<]*)`).exec(sheet)?.[1]) || undefined;
+  assert.deepEqual(
+    [2, 3].map((row) => [cell(`D${row}`), cell(`E${row}`)]),
+    votes.map(({ voted, of }) => [voted, of]),
+    'workbook',
+  );
+}
+
+async function hold(ready, situation) {
+  const meeting = await Meeting.open(ready, situation),
+    { commands, dialogs } = meeting.console,
+    [first, second] = [model.expectedTurnout(situation), model.expectedMotion(situation)];
+  try {
+    await meeting.vote('first');
+    const head_count = model.headCountOf(situation);
+    if (head_count > 0) await meeting.act('agenda', { what: { head_count } });
+    await assertScreens(meeting, 'first', first);
+    assertClosingAdvice(meeting, first);
+    await meeting.act('close', { item: 'first' });
+    await assertScreens(meeting, 'first', first);
+
+    await meeting.wakePhones();
+    await meeting.vote('second');
+    await assertScreens(meeting, 'second', first);
+    assert.equal(atZero(meeting.desk.state, meeting.desk.state.items.second, 'close'), 'warn');
+    dialogs.thosePresent = (item) => commands.closeWithPresent(item, model.peopleIn(situation));
+    await commands.close(meeting.desk.state.items.second);
+    await assertScreens(meeting, 'second', second);
+    const { is, needed, of } = tallyOf(await meeting.desk.reload(), 'second').result.decision;
+    assert.equal(`${is} ${needed}/${of}`, second.decision);
+
+    await assertDocuments(meeting, [first, second]);
+    await assertRecountAgrees(meeting.workshop);
+  } finally {
+    meeting.close();
+  }
+}
+
+const cases = model.CASES.filter((_, at) => process.env.SAWT_SHORT !== '1' || at % 7 === 0);
+
+test(`screens and documents give the model's numbers in ${cases.length} cases`, async () => {
+  const failures = [];
+  for (let first = 0; first < cases.length && failures.length === 0; first += CASES_PER_SERVER) {
+    const waiting = cases.slice(first, first + CASES_PER_SERVER),
+      server = await Server.start(agendaOf([poll('unused')]));
+    async function work() {
+      for (let situation; (situation = waiting.shift());)
+        await hold(server.ready, situation).catch((error) => failures.push([situation, error]));
+    }
+    await Promise.all(Array.from({ length: CASES_AT_ONCE }, work));
+    await server.stop();
+  }
+  const [[situation, cause] = []] = failures;
+  if (cause) throw new Error(`${failures.length} cases fail, first ${JSON.stringify(situation)}: ${cause.stack}`);
+});

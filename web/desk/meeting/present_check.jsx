@@ -1,0 +1,104 @@
+// The questions about people before a decision closes: how many are present, and whether a proxy has yet to vote.
+
+import { useEffect, useState } from 'preact/hooks';
+import { attendeesOf, unusedProxies } from '../cards/attendees.js';
+import { createCardList } from '../cards/card_list.js';
+import { useDesk } from '../components/context.js';
+import { ConfirmDialog, confirmDialog, showDialog, useClose } from '../components/dialog.jsx';
+import { TextField } from '../components/fields.jsx';
+import { joinFacts, wholeNumber } from '../components/format.js';
+import { Note } from '../components/text.jsx';
+import { closingWarning, lacksQuorum } from '../state/closing.js';
+import { attendanceHints, attendanceOf, isPresent, turnoutWords } from '../state/turnout.js';
+import { hasTooFewToClose } from '../state/warnings.js';
+import { HEAD_COUNT_MAX, selectText } from './head_count_dialog.jsx';
+import { peopleNeeded } from './rules.js';
+
+/** Only the participant list names proxies. An unreadable list must not keep a vote open. @param {Desk} desk */
+async function countUnusedProxies(desk) {
+  if (desk.state.workshop?.admission !== 'cards') return 0;
+  const list = createCardList(desk, desk.key, () => {});
+  await list.load().catch(({ message }) => desk.notices.refuse(message));
+  return unusedProxies(attendeesOf(list)).length;
+}
+
+/** @param {Desk} desk @param {Item} item in which everyone who is checked in has voted */
+export async function closeUnlessProxiesAreMissing(desk, item) {
+  const count = await countUnusedProxies(desk),
+    close = () => desk.commands.sendClose(item);
+  if (count === 0) return close();
+  confirmDialog(desk, {
+    name: 'unused-proxies',
+    title: desk.t('proxies_close_title'),
+    text: desk.t('proxies_waiting', { count }),
+    label: desk.t('close_anyway'),
+    run: () => void close(),
+  });
+}
+
+/** @param {Desk} desk @param {Item} item whose majority is of those present */
+export const confirmThosePresent = (desk, item) => void showDialog(desk, () => <ThosePresent opened={item} />);
+
+/** @param {{opened: Item}} props the vote as it was when the dialog opened */
+function ThosePresent({ opened }) {
+  const desk = useDesk(),
+    { t, i18n, state } = desk,
+    item = state.items[opened.id] ?? opened,
+    attendance = attendanceOf(state, item);
+  // Sawt suggests only a number that a person gave.
+  const [typed, setTyped] = useState(isPresent(attendance) ? String(attendance.of) : '');
+  const [proxies, setProxies] = useState(0);
+  useEffect(() => void countUnusedProxies(desk).then(setProxies), [desk]);
+
+  // Another console may close the vote meanwhile.
+  const leave = useClose(),
+    is_over = !attendance.needs_number || item.round !== opened.round;
+  useEffect(() => void (is_over && leave()), [is_over, leave]);
+
+  const present = wholeNumber(typed),
+    most = Math.max(attendance.members ?? state.room.cards?.valid ?? HEAD_COUNT_MAX, attendance.voted),
+    is_valid = present >= Math.max(attendance.voted, 1) && present <= most,
+    { majority = '1/2', majority_rule } = item.params ?? {};
+
+  async function close() {
+    if (!is_valid) throw new Error(t('present_range', { count: attendance.voted }));
+    await desk.commands.closeWithPresent(opened, present);
+  }
+
+  return (
+    <ConfirmDialog
+      name="those-present"
+      title={t('present_differs_title')}
+      act="close-counted"
+      label={is_valid ? t('present_close', { count: present }) : t('act_close')}
+      submits
+      run={close}
+    >
+      <Note text={t('present_confirm')} />
+      <p data-part="turnout">
+        <b>{turnoutWords(i18n, item, attendance)}</b>
+      </p>
+      <Note
+        data-part="hints"
+        text={joinFacts(...attendanceHints(i18n, state, item), proxies > 0 && t('proxies_waiting', { count: proxies }))}
+      />
+      <TextField
+        name="present"
+        label={t('head_count')}
+        hint={is_valid && t('votes_needed', { count: peopleNeeded(majority, present, majority_rule !== 'at_least') })}
+        inputmode="numeric"
+        dir={undefined}
+        autofocus
+        onFocus={selectText}
+        value={typed}
+        onChange={setTyped}
+      />
+      <Note class="warning" text={lacksQuorum(state, item) && closingWarning(i18n, state, item)} />
+      <Note class="warning" text={hasTooFewToClose(state, item) && t('stays_hidden')} />
+      <Note
+        class="warning"
+        text={!!attendance.blocked_cards && t('cards_blocked', { count: attendance.blocked_cards })}
+      />
+    </ConfirmDialog>
+  );
+}
