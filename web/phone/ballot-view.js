@@ -9,7 +9,7 @@ import { createQuestion } from './paper.js';
 /** @typedef {import('../shared/wire.js').Item} Item */
 /** @typedef {import('../shared/wire.js').Ballot} Ballot */
 
-/** A vote that is neither secret nor by name needs no words about it. @param {Item|undefined} item */
+/** A vote that is neither secret nor by name needs no words about it. @param {Item|null|undefined} item */
 export const isPlain = (item) => !['secret', 'named'].includes(item?.secrecy ?? '');
 
 /** @param {import('./phone.js').Context} context @param {Item} item */

@@ -1,6 +1,6 @@
 // A ballot counts with the group and the name that it was cast with. After either is corrected, those in open votes are cast again.
 
-import { openVotes } from './view.js';
+import { openVotes } from '../shared/store.js';
 
 /** @param {import('./session.js').Session} session @param {(item: import('../shared/wire.js').Item) => boolean} isAffected */
 export function castAgain({ state, voting }, isAffected) {

@@ -1,21 +1,21 @@
 // Which late parts this phone will need, most urgent first: what it or the wall shows now, what is open, what the rest of the agenda asks
 // for, and the results.
 
+import { itemsInOrder, openVotes, stageItem } from '../shared/store.js';
 import { isPlain } from './ballot-view.js';
 import { partOf } from './kinds.js';
 
 /** @typedef {import('../shared/wire.js').Item} Item */
 
 /** @param {import('../shared/store.js').State} state @param {Item|null} shown @param {string[]} [extras] needed before the votes to come @returns {string[]} */
-export function wantedParts({ workshop, items, order, stage }, shown, extras = []) {
-  const all = order.map((id) => items[id]),
-    known = [shown ?? items[stage.item ?? ''], ...all.filter((item) => item?.status === 'open'), ...all];
+export function wantedParts(state, shown, extras = []) {
+  const known = [shown ?? stageItem(state), ...openVotes(state), ...itemsInOrder(state)];
   const parts = known.flatMap((item) => [
     isPlain(item) ? '' : 'secrecy',
     item?.kind === 'swot' ? 'swot' : partOf(item?.form?.ballot),
     item?.secrecy === 'secret' ? 'encryption' : '',
   ]);
-  return [...new Set([...parts, ...extras, ...(workshop?.ballots ?? []).map(partOf), 'results'])].filter(Boolean);
+  return [...new Set([...parts, ...extras, ...(state.workshop?.ballots ?? []).map(partOf), 'results'])].filter(Boolean);
 }
 
 /**

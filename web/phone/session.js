@@ -2,7 +2,7 @@
 // byes for the page, and has no view of its own: it calls back when there is something new to show.
 
 import { BEAT_MS, socketUrl } from '../shared/socket.js';
-import { createStore } from '../shared/store.js';
+import { createStore, openVotes } from '../shared/store.js';
 import { BYE, FOLLOW, HELLO, RECEIPT, REFUSED, WELCOME } from '../shared/wire.js';
 import { groupIn } from './group-view.js';
 import { long_code, namespaceOf, tablet } from './identity.js';
@@ -11,7 +11,6 @@ import { openLink } from './link.js';
 import { createOutbox } from './outbox.js';
 import { createRequests, in_the_open } from './requests.js';
 import { hexOf, sealed } from './sealed.js';
-import { openVotes } from './view.js';
 import { createVoting } from './voting.js';
 
 /** @typedef {import('../shared/wire.js').Message} Message */

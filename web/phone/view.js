@@ -2,7 +2,7 @@
 // else on the projector until it is answered. Then the phone follows the projector, and the vote stays among the `choices`.
 
 import { currentRound, describeRound } from '../shared/current_round.js';
-import { itemsInOrder, stageItem } from '../shared/store.js';
+import { openVotes, stageItem } from '../shared/store.js';
 
 /** @typedef {import('../shared/store.js').State} State */
 /** @typedef {import('../shared/wire.js').Item} Item */
@@ -60,11 +60,6 @@ function nameFor(state, item, round) {
   const { status, is_public, is_annulled } = describeRound(item, round);
   // Why a round is void is told beside its result, also where that is not shown.
   return status === 'waiting' ? 'waiting' : is_public || is_annulled ? 'results' : 'closed';
-}
-
-/** @param {State} state @returns {Item[]} */
-export function openVotes(state) {
-  return itemsInOrder(state).filter(({ kind, status }) => kind === 'vote' && status === 'open');
 }
 
 /** While a vote is open: what one can go to and come back from. @param {State} state @returns {Item[]} */

@@ -4,7 +4,7 @@ import { useState } from 'preact/hooks';
 import { bestMatch, languageName, nameIn } from '../shared/language_choice.js';
 import { hasCheckCodes } from '../shared/purpose.js';
 import { isSealed } from '../shared/secrecy.js';
-import { itemsInOrder } from '../shared/store.js';
+import { openVotes } from '../shared/store.js';
 import { downloadRows } from './download_rows.js';
 import { audienceOf, hasLanguage, programOf } from './downloads.js';
 import { useDocumentLanguage } from './use_document_language.js';
@@ -134,7 +134,7 @@ export function DownloadList({ i18n, state, downloads, children }) {
     lang = documentLanguage(own, chosen, i18n.lang),
     note = wordingNote(i18n, own, lang);
   const { main, more } = downloadRows(state),
-    open = itemsInOrder(state).filter(({ status }) => status === 'open'),
+    open = openVotes(state),
     has_annex = chosen_annex ?? hasCheckCodes(state),
     history = usePlanHistory(state, downloads.load),
     is_approved = history === 'approved';

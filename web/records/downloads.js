@@ -6,7 +6,7 @@ import { bestMatch } from '../shared/language_choice.js';
 import { fileKeyOf, hasStrategy } from '../shared/purpose.js';
 import { saveFile } from '../shared/save_file.js';
 import { fetchWith } from '../shared/shown_key.js';
-import { itemsInOrder } from '../shared/store.js';
+import { openVotes } from '../shared/store.js';
 import { AUDIENCES } from './download_audiences.js';
 import { progressId, receive, watchPreparation } from './download_progress.js';
 import { printReport } from './print_report.js';
@@ -115,7 +115,7 @@ export function createDownloads({ code, key, i18n }) {
         i18n.t(fileKeyOf(FILES[format].name ?? format, state)),
         !!version && `v${version}`,
         omits_progress && i18n.t(is_approved ? 'file_name_adopted' : 'file_name_no_progress'),
-        itemsInOrder(state).some(({ status }) => status === 'open') && i18n.t('file_name_open'),
+        openVotes(state).length > 0 && i18n.t('file_name_open'),
         hasLanguage(format) && lang,
       );
       if (format === 'pdf') await printReport(await got.text(), name);

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 import { hasStrategy } from '../shared/purpose.js';
-import { itemsInOrder } from '../shared/store.js';
+import { openVotes } from '../shared/store.js';
 
 /** @typedef {'approved' | 'tracked' | null} PlanHistory */
 
@@ -18,7 +18,7 @@ export function usePlanHistory(state, loadRoute) {
   const [load] = useState(() => loadRoute);
   const [history, setHistory] = useState(/** @type {PlanHistory} */ (null));
   const has_strategy = hasStrategy(state),
-    entry = itemsInOrder(state).some(({ status }) => status === 'open') ? 0 : state.entry;
+    entry = openVotes(state).length > 0 ? 0 : state.entry;
   useEffect(() => {
     let is_current = true;
     async function read() {

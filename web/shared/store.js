@@ -176,6 +176,11 @@ export function itemsInOrder(state) {
   return state.order.map((id) => state.items[id]).filter(Boolean);
 }
 
+/** @param {State} state @returns {Item[]} in the order of the agenda */
+export function openVotes(state) {
+  return itemsInOrder(state).filter(({ kind, status }) => kind === 'vote' && status === 'open');
+}
+
 /**
  * Holds the state and tells about it at most once a frame, however many messages came.
  * @param {(state: State) => void} show @param {(run: () => void) => void} [soon]

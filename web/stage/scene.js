@@ -8,7 +8,7 @@ import { secrecyOf } from '../shared/secrecy.js';
 import { isByTables, projectsOf } from '../shared/projects.js';
 import { optionsWithReasons } from '../shared/reasons.js';
 import { isCards } from '../shared/stacks.js';
-import { stageItem, tallyOf } from '../shared/store.js';
+import { openVotes, stageItem, tallyOf } from '../shared/store.js';
 
 /** @typedef {import('../shared/store.js').State} State */
 /** @typedef {import('../shared/wire.js').Item} Item */
@@ -63,7 +63,7 @@ export function sceneOf(state) {
     const question = state.questions?.list.find((each) => each.question === stage.question);
     return { ...scene, view: question ? 'question' : 'questions', item: item?.questions ? item : null, question };
   }
-  const surveys = state.workshop?.self_paced && Object.values(state.items).some(({ status }) => status === 'open');
+  const surveys = state.workshop?.self_paced && openVotes(state).length > 0;
   if (stage.view === 'join' || item === null || surveys) return { ...scene, qr: false };
   if (item.questions) return { ...scene, view: 'questions', item };
   if (item.deck && item.image) return { ...scene, view: 'deck', item };

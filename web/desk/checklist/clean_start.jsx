@@ -1,6 +1,6 @@
 // Clears the participants and ballots of a test.
 
-import { itemsInOrder } from '../../shared/store.js';
+import { itemsInOrder, openVotes } from '../../shared/store.js';
 import { ConfirmDialog, showDialog } from '../components/dialog.jsx';
 import { TextList, UserText } from '../components/text.jsx';
 import { askOrThrow } from '../state/ask.js';
@@ -10,11 +10,7 @@ export function openCleanStart(desk) {
   const { t } = desk;
   async function run() {
     await desk.editor.flush();
-    /** @type {Act[]} */
-    const closes = itemsInOrder(desk.state).flatMap(({ id, status }) =>
-      status === 'open' ? { do: 'close', item: id } : [],
-    );
-    for (const command of closes) await askOrThrow(desk, command);
+    for (const { id } of openVotes(desk.state)) await askOrThrow(desk, { do: 'close', item: id });
     await askOrThrow(desk, { do: 'reset' });
     desk.change({ selected: null, round: null, carry: null, passed: [] });
   }

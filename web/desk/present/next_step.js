@@ -5,7 +5,7 @@ import { roleOf } from '../../shared/purpose.js';
 import { asksForReasons } from '../../shared/reasons.js';
 import { describeRound } from '../../shared/current_round.js';
 import { isCards } from '../../shared/stacks.js';
-import { itemsInOrder } from '../../shared/store.js';
+import { itemsInOrder, openVotes } from '../../shared/store.js';
 import { isToCarry } from '../ideas/carry.js';
 import { updateMethod } from '../ideas/item_update.js';
 import { mergesNext, topicsStep } from '../ideas/merge_step.js';
@@ -181,8 +181,8 @@ function createDay(state, passed) {
     const votes = ahead.filter(({ kind }) => kind === 'vote'),
       begun = votes.filter(({ status }) => status !== 'waiting').pop();
     return (
-      votes.find(({ status }) => status === 'open') ??
-      votes.find((vote) => vote.status === 'waiting' && !isBefore(vote, begun)) ??
+      openVotes(state).find((vote) => votes.includes(vote)) ??
+      votes.find((vote) => !begun || isBefore(begun, vote)) ??
       ahead[ahead.length - 1]
     );
   }
@@ -195,7 +195,7 @@ function createDay(state, passed) {
 
   /** The day does not end while a vote is open. @param {Item} item @returns {Step | null} */
   function onward(item) {
-    const left_open = items.find((other) => other.status === 'open' && other !== item),
+    const left_open = openVotes(state).find((other) => other !== item),
       back = returnTarget(item),
       target = back ?? following(item) ?? left_open;
     if (!target) return null;

@@ -2,7 +2,7 @@
 // by HTTP, and a socket that only says hello makes them count as connected.
 
 import { randomId } from '../../shared/random_id.js';
-import { itemsInOrder } from '../../shared/store.js';
+import { openVotes } from '../../shared/store.js';
 import { openStorage } from '../../shared/storage.js';
 import { HELLO, REST, SUBPROTOCOL } from '../../shared/wire.js';
 import { isStory, sampleBallot, sampleGroup } from '../sample/story.js';
@@ -130,7 +130,7 @@ export function createSimulation(code, i18n, getState) {
   function tick() {
     const state = getState();
     if (!(state.workshop?.rehearsal || isStory(state.workshop, state.order)) || state.workshop?.archived) return;
-    const open = itemsInOrder(state).filter(({ status }) => status === 'open');
+    const open = openVotes(state);
     const questions = sampleTexts(i18n)('questions');
     for (let index = 0; index < count && requests < REQUESTS_MAX; index += 1) {
       const who = participant(index);

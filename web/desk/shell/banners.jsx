@@ -1,5 +1,6 @@
 // Warnings, and states that change how the whole workshop behaves.
 
+import { openVotes } from '../../shared/store.js';
 import { Banner } from '../components/banner.jsx';
 import { useDesk } from '../components/context.js';
 import { UnfilledSeats } from '../meeting/unfilled_seats.jsx';
@@ -67,7 +68,7 @@ function CutOff() {
     is_down = state.join?.online?.down,
     by_group = Object.entries(state.room.cut_off ?? {}),
     count = by_group.reduce((sum, [, people]) => sum + people, 0);
-  const is_voting = Object.values(state.items).some(({ status }) => status === 'open');
+  const is_voting = openVotes(state).length > 0;
   if (!is_down && !(is_voting && count > 0)) return null;
   const groups = by_group.flatMap(([id, people]) => {
     const group = state.workshop?.groups?.find((one) => one.id === id);

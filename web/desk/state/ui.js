@@ -5,7 +5,7 @@ import { isVoid } from '../../shared/annulled.js';
 import { isByTables } from '../../shared/projects.js';
 import { currentRound } from '../../shared/current_round.js';
 import { NOTHING_SEEN } from '../../shared/seen.js';
-import { itemsInOrder, tallyOf } from '../../shared/store.js';
+import { itemsInOrder, openVotes, tallyOf } from '../../shared/store.js';
 
 /** @typedef {import('../../shared/wire.js').Round} Round */
 /**
@@ -147,9 +147,7 @@ export const hasPlan = (state) =>
 
 /** Votes that are open while the projector shows something else. @param {State} state */
 export const leftOpen = (state) =>
-  state.workshop?.self_paced
-    ? []
-    : itemsInOrder(state).filter(({ id, status }) => status === 'open' && id !== state.stage.item);
+  state.workshop?.self_paced ? [] : openVotes(state).filter(({ id }) => id !== state.stage.item);
 
 /** Whether raised hands can be counted for it now. @param {Item | null} item */
 export const takesHands = (item) => item?.method === 'plurality' && item.status === 'open';

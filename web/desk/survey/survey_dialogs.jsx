@@ -1,6 +1,7 @@
 // The dialogs that start a survey or change its deadline, and that end it.
 
 import { useRef, useState } from 'preact/hooks';
+import { openVotes } from '../../shared/store.js';
 import { useDesk } from '../components/context.js';
 import { ConfirmDialog } from '../components/dialog.jsx';
 import { Field } from '../components/fields.jsx';
@@ -79,8 +80,8 @@ export function EndDialog() {
   return (
     <ConfirmDialog name="survey-end" title={t('survey_end')} tone="danger" run={run}>
       <p>{t('survey_end_about')}</p>
-      {questions
-        .filter((item) => item.status === 'open' && hasTooFewToClose(state, item))
+      {openVotes(state)
+        .filter((item) => hasTooFewToClose(state, item))
         .map(({ id, title }) => (
           <Note key={id} class="warning" text={t('survey_too_few', { title: i18n.pick(title).text })} />
         ))}

@@ -1,10 +1,10 @@
 // Voting cards: when the page asks for one, and the notice above other views that says why this device cannot vote.
 
 import { el, setAttr, setShown, setText } from '../../shared/dom.js';
+import { openVotes } from '../../shared/store.js';
 import { keyOf } from '../drafts.js';
 import { tablet } from '../identity.js';
 import { usedCards } from '../tablet/used_cards.js';
-import { openVotes } from '../view.js';
 import { CARD_DIGITS, cardDigits, numberOf } from './card_code.js';
 import { createCardView } from './card_view.js';
 import { OTHER_CARD, createOtherCardView } from './other_card_view.js';

@@ -2,10 +2,10 @@
 // shared tablet never loads this module, because the next person would find the questions of the one before.
 
 import { el, setAttr, setShown, setText } from '../../shared/dom.js';
+import { openVotes } from '../../shared/store.js';
 import { ASK, REFUSED } from '../../shared/wire.js';
 import { keyOf } from '../drafts.js';
 import { iconElement } from '../paper.js';
-import { openVotes } from '../view.js';
 import { createBoard } from './board.js';
 import { createPanel } from './panel.js';
 

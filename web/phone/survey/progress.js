@@ -1,6 +1,6 @@
 // How far somebody is in a survey. Pure.
 
-import { itemsInOrder } from '../../shared/store.js';
+import { itemsInOrder, openVotes } from '../../shared/store.js';
 
 /** @typedef {import('../../shared/wire.js').Item} Item */
 /** @typedef {'answered'|'skipped'|'sending'|'refused'|'unsent'|'unanswered'} AnswerState `unsent`: chosen or changed, and not submitted */
@@ -18,18 +18,18 @@ function answerState({ name, pending, mine, touched }) {
 /** @param {Pick<import('../session.js').Session, 'state'|'voting'>} session */
 export function progressOf({ state, voting }) {
   const steps = itemsInOrder(state).filter(({ kind, status }) => kind !== 'vote' || status !== 'waiting');
-  const questions = steps
-    .filter(({ kind }) => kind === 'vote')
-    .map((item) => ({ item, state: answerState(voting.standing(item, item.round, state.mine[item.id])) }));
-  const open = questions.filter(({ item }) => item.status === 'open'),
-    left = open.filter((each) => ['unanswered', 'unsent', 'refused'].includes(each.state)),
-    deadlines = open.flatMap(({ item }) => item.ends ?? []);
+  /** @param {Item} item */
+  const stateOf = (item) => answerState(voting.standing(item, item.round, state.mine[item.id]));
+  const questions = steps.filter(({ kind }) => kind === 'vote').map((item) => ({ item, state: stateOf(item) }));
+  const open = openVotes(state),
+    left = open.filter((item) => ['unanswered', 'unsent', 'refused'].includes(stateOf(item))),
+    deadlines = open.flatMap(({ ends }) => ends ?? []);
   return {
     /** Questions and slides, in order. */
     steps,
     questions,
     /** The open questions that still need something from the participant. */
-    left: left.map(({ item }) => item),
+    left,
     deadline: deadlines.length > 0 ? Math.min(...deadlines) : null,
     phase: phaseOf(questions, open.length, left.length),
   };

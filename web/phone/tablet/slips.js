@@ -1,8 +1,8 @@
 // Counts the ballots that this tablet has recorded.
 
 import { openStorage } from '../../shared/storage.js';
+import { openVotes } from '../../shared/store.js';
 import { keyOf } from '../drafts.js';
-import { openVotes } from '../view.js';
 import { addUsedCard } from './used_cards.js';
 
 /** @typedef {import('../session.js').Session} Session */
