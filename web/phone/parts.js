@@ -30,7 +30,7 @@ export function setSign(sign, name) {
 }
 
 /** @param {Item} item @param {number} now the server's time @returns {number|null} milliseconds; null without a countdown */
-export const timeLeft = ({ ends, status }, now) => (ends === undefined || status !== 'open' ? null : ends - now);
+export const timeLeft = ({ ends }, now) => (ends === undefined ? null : ends - now);
 
 /** @param {number|null} left */
 export const isClosingSoon = (left) => left !== null && left < 15_000;

@@ -29,6 +29,6 @@ export function describeRound(item, number = currentRound(item)) {
     is_annulled: record?.void !== undefined,
     has_totals: !!record?.totals,
     is_public: !!(is_latest ? item.revealed : record?.public),
-    check: status === 'closed' ? ((is_latest ? item.check : undefined) ?? record?.check ?? null) : null,
+    check: (is_latest ? item.check : undefined) ?? record?.check ?? null,
   };
 }

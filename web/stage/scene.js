@@ -104,7 +104,7 @@ function voteScene(state, item, round) {
     tally,
     uncut,
     check,
-    ends: item.status === 'open' ? (item.ends ?? null) : null,
+    ends: item.ends ?? null,
   };
 }
 

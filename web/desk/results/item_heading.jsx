@@ -23,7 +23,7 @@ export function ItemHeading({ item, round }) {
   const title = <UserText as="h2" class="question" text={item.title} />;
   if (item.kind !== 'vote') return <div class="now-head stack gap-1">{title}</div>;
   const { status, is_public: is_seen } = describeRound(item, round),
-    left = item.status === 'open' && item.ends !== undefined && !isSurvey(state) ? item.ends - clock() : null,
+    left = item.ends !== undefined && !isSurvey(state) ? item.ends - clock() : null,
     display = status === 'open' && is_seen && displayOf({ ...item, results: 'live' }, state.workshop),
     seen =
       display === 'batches'

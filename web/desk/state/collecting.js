@@ -11,8 +11,8 @@ const CLOCK_ERROR_MS = 500;
 const FORMS = ['texts', 'pairs'];
 
 /** @param {Item} item */
-export const promisesToCollect = ({ form, status, then, ends }) =>
-  FORMS.includes(form?.ballot) && status === 'open' && then === 'close' && ends !== undefined;
+export const promisesToCollect = ({ form, then, ends }) =>
+  FORMS.includes(form?.ballot) && then === 'close' && ends !== undefined;
 
 /** Whether the vote is in its last seconds, in which phones send what was typed. @param {Item} item @param {number} now server time */
 export const isCollecting = (item, now) =>

@@ -11,8 +11,7 @@ const EARLY_MS = 2500; // a ballot on a bad link takes a second or two
 const LOOK_MS = 500; // what was typed since the last look is sent at the next
 
 /** @param {Item} item @returns {boolean} */
-const closesItself = ({ kind, status, then, ends }) =>
-  kind === 'vote' && status === 'open' && then === 'close' && ends !== undefined;
+const closesItself = ({ then, ends }) => then === 'close' && ends !== undefined;
 
 /** Sends what is there and was not sent. It stays on the paper, since the time may be prolonged. @param {Session} session @param {Item} item */
 function handIn(session, item) {
