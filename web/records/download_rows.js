@@ -1,5 +1,6 @@
 // Which downloads a workshop has, and which of them come first. Pure.
 
+import { hasBegun } from '../shared/current_round.js';
 import { hasCheckCodes, hasStrategy } from '../shared/purpose.js';
 import { itemsInOrder } from '../shared/store.js';
 
@@ -8,9 +9,7 @@ import { itemsInOrder } from '../shared/store.js';
 
 /** @param {import('../shared/store.js').State} state @returns {{main: Row[], more: Row[]}} */
 export function downloadRows(state) {
-  const held = itemsInOrder(state).filter(
-      ({ kind, status, round }) => kind === 'vote' && (status !== 'waiting' || round > 1),
-    ),
+  const held = itemsInOrder(state).filter(hasBegun),
     has_results = held.length > 0,
     has_strategy = hasStrategy(state);
   /** @type {{main: Row[], more: Row[]}} */

@@ -1,5 +1,6 @@
 // The cards of all rounds on the results page. After Verify now, it labels the parts that the recount does not prove.
 
+import { describeRound } from '../shared/current_round.js';
 import { el, keyed, setAttr } from '../shared/dom.js';
 import { itemsInOrder, tallyOf } from '../shared/store.js';
 
@@ -36,21 +37,22 @@ export function createRoundList(i18n, createCard) {
       root,
       itemsInOrder(state)
         .filter(({ kind }) => kind === 'vote')
-        .flatMap((item) => (item.rounds ?? []).map(({ round, status }) => ({ item, round, status }))),
+        .flatMap((item) => (item.rounds ?? []).map(({ round }) => ({ item, round }))),
       ({ item, round }) => `${item.id}/${round}`,
       () => {
         const card = createCard();
         cards.set(card.root, card);
         return card.root;
       },
-      (node, { item, round, status }) => {
+      (node, { item, round }) => {
         cards.get(node)?.update(state, item, round, check);
-        const verdict = check.verdicts.find((one) => one.item === item.id && one.round === round),
+        const { is_final } = describeRound(item, round),
+          verdict = check.verdicts.find((one) => one.item === item.id && one.round === round),
           parts = unverifiedParts(item, tallyOf(state, item.id, round), verdict);
-        setAttr(node, 'data-unverified', unverifiedLabel(i18n, check, status !== 'closed' && 'unverified_round'));
+        setAttr(node, 'data-unverified', unverifiedLabel(i18n, check, !is_final && 'unverified_round'));
         for (const [selector, message] of Object.entries(parts))
           for (const part of node.querySelectorAll(selector))
-            setAttr(part, 'data-unverified', unverifiedLabel(i18n, check, status === 'closed' && message));
+            setAttr(part, 'data-unverified', unverifiedLabel(i18n, check, is_final && message));
       },
     );
   }

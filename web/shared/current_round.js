@@ -6,6 +6,7 @@
  * @property {number} number
  * @property {import('./wire.js').Status} status
  * @property {boolean} is_latest
+ * @property {boolean} is_final its figures are a result, and no longer the count so far
  * @property {boolean} is_official
  * @property {boolean} is_annulled
  * @property {boolean} has_totals it is closed with ballots, and they can be counted
@@ -25,10 +26,20 @@ export function describeRound(item, number = currentRound(item)) {
     number,
     status,
     is_latest,
+    is_final: status === 'closed',
     is_official: !!record?.official,
     is_annulled: record?.void !== undefined,
     has_totals: !!record?.totals,
     is_public: !!(is_latest ? item.revealed : record?.public),
     check: (is_latest ? item.check : undefined) ?? record?.check ?? null,
   };
+}
+
+/** Whether any round of a vote has been opened. @param {Item} item */
+export const hasBegun = ({ kind, status, round }) => kind === 'vote' && (status !== 'waiting' || round > 1);
+
+/** Whether the room has been given the round's final result. @param {Item} item */
+export function isAnnounced(item, number = currentRound(item)) {
+  const { is_final, is_public } = describeRound(item, number);
+  return is_final && is_public;
 }

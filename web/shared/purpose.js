@@ -1,5 +1,6 @@
 // What a vote is for, as in include/sawt/purpose.hpp. Pure.
 
+import { hasBegun } from './current_round.js';
 import { itemsInOrder } from './store.js';
 
 /** @typedef {'poll' | 'motion' | 'selection'} Purpose */
@@ -22,8 +23,7 @@ export const hasStrategy = (state) =>
 
 /** Whether a vote that was held has a check code, or there is a strategy. @param {import('./store.js').State} state */
 export const hasCheckCodes = (state) =>
-  hasStrategy(state) ||
-  itemsInOrder(state).some((item) => showsCheckCode(item) && (item.status !== 'waiting' || item.round > 1));
+  hasStrategy(state) || itemsInOrder(state).some((item) => showsCheckCode(item) && hasBegun(item));
 
 /** The key of an export's name. @param {string} format @param {import('./store.js').State} state */
 export const fileKeyOf = (format, state) =>

@@ -7,7 +7,7 @@ import { isCards } from '../shared/stacks.js';
 /** @typedef {import('./scene.js').Scene} Scene */
 
 /** @param {Stage} stage @param {Scene} scene */
-export const isSorted = ({ order }, { item, status }) => isRanked(item, status === 'closed', order);
+export const isSorted = ({ order }, { item, is_final }) => isRanked(item, is_final, order);
 
 /** @param {import('../shared/wire.js').Item | null | undefined} item */
 export const hasBreakdown = (item) => item?.form?.result === 'rounds' || item?.form?.result === 'matrix';

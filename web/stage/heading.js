@@ -34,8 +34,8 @@ export function openRoundText(i18n, { item, earlier }) {
 }
 
 /** What a closed round decided. @param {I18n} i18n @param {Scene} scene @returns {{text: string, tone: string} | null} */
-export function verdictOf(i18n, { item, view, status, tally }) {
-  if (!item || !hasVerdict(item, tally) || isByTables(item) || view === 'hidden' || status !== 'closed') return null;
+export function verdictOf(i18n, { item, view, is_final, tally }) {
+  if (!item || !hasVerdict(item, tally) || isByTables(item) || view === 'hidden' || !is_final) return null;
   const text = verdictText(i18n, item, tally?.sheet);
   return tally?.result && text ? { text, tone: toneOf(tally.result.decision, item) } : null;
 }

@@ -25,6 +25,8 @@ import { openVotes, stageItem, tallyOf } from '../shared/store.js';
  * @property {Tally|null} before tally of the round before, where its result can stand beside this one
  * @property {boolean} awaits_reveal it is the current round, with totals that are still to be shown
  * @property {import('../shared/wire.js').Status} status of the round on the wall
+ * @property {boolean} is_final its figures are a result, and no longer the count so far
+ * @property {boolean} has_chart the view shows that round's figures
  * @property {Tally|null} tally newest tally of that round
  * @property {string|null} check check code of that round, once closed
  * @property {number|null} ends when its countdown ends, in server time
@@ -49,6 +51,8 @@ export function sceneOf(state) {
     before: null,
     awaits_reveal: false,
     status: 'waiting',
+    is_final: false,
+    has_chart: false,
     tally: null,
     check: null,
     ends: null,
@@ -73,7 +77,7 @@ export function sceneOf(state) {
 
 /** @param {State} state @param {Item} item @param {number} round */
 function voteScene(state, item, round) {
-  const { status, is_official, is_public, is_annulled, has_totals, check } = describeRound(item, round),
+  const { status, is_final, is_official, is_public, is_annulled, has_totals, check } = describeRound(item, round),
     earlier = round !== currentRound(item),
     tally = tallyOf(state, item.id, round);
   const uncut = state.stage.view === 'groups' && secrecyOf(item) === 'secret';
@@ -86,7 +90,7 @@ function voteScene(state, item, round) {
     view =
       state.stage.view === 'groups' && !uncut && !isCards(item) && tally?.groups !== undefined
         ? 'groups'
-        : status === 'closed'
+        : is_final
           ? 'closed'
           : 'results';
   const option = projectsOf(item, tally?.result).find(({ id }) => id === state.stage.option)?.id;
@@ -101,6 +105,8 @@ function voteScene(state, item, round) {
     awaits_reveal: has_totals && !earlier && !is_annulled,
     before: tally?.compare ? tallyOf(state, item.id, tally.compare) : null,
     status,
+    is_final,
+    has_chart: status !== 'waiting' && ['results', 'closed', 'groups'].includes(view),
     tally,
     uncut,
     check,
@@ -109,8 +115,8 @@ function voteScene(state, item, round) {
 }
 
 /** What follows the first screen one by one: the projects once the tables have finished, or the further options with reasons. @param {Scene} scene */
-export function postersOf({ item, status, tally }) {
-  if (!item || status !== 'closed') return [];
+export function postersOf({ item, is_final, tally }) {
+  if (!item || !is_final) return [];
   const all = isByTables(item) ? projectsOf(item, tally?.result) : optionsWithReasons(item).slice(1);
   return all.map(({ id }) => id);
 }

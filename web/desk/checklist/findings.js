@@ -1,5 +1,6 @@
 // What would go wrong if the workshop began now. Pure.
 
+import { hasBegun } from '../../shared/current_round.js';
 import { sameForm } from '../../shared/same_form.js';
 import { itemsInOrder } from '../../shared/store.js';
 import { overridesOf } from '../meeting/rules.js';
@@ -36,7 +37,7 @@ export function isTested(state) {
   const votes = itemsInOrder(state).filter(({ kind }) => kind === 'vote'),
     rounds = votes.flatMap((vote) => vote.rounds ?? []);
   if (Math.max(state.room.voters, ...rounds.map(({ ballots }) => ballots)) > TEST_PARTICIPANTS_MAX) return false;
-  return state.room.voters > 0 || rounds.some(({ status }) => status !== 'waiting');
+  return state.room.voters > 0 || votes.some(hasBegun);
 }
 
 /** @param {State} state @param {Item} vote that has not been opened @returns {Finding['kind'] | null} */

@@ -1,6 +1,6 @@
 // What follows the close of a round of ideas: the board, or the vote on its topics. Pure.
 
-import { currentRound, describeRound } from '../../shared/current_round.js';
+import { currentRound, isAnnounced } from '../../shared/current_round.js';
 import { isCards } from '../../shared/stacks.js';
 import { repeatAmong } from '../paste/spelling.js';
 import { isWaitingForOptions } from '../state/steps.js';
@@ -10,7 +10,7 @@ import { isMostlySorted, outcomesOf } from './outcomes.js';
 
 /** It is offered once: for revealed ideas that are neither sorted nor carried yet. @param {State} state @param {import('../state/ui.js').Ui} ui */
 export const mergesNext = (state, ui) => (/** @type {Item} */ item) => {
-  if (!isCards(item) || item.status !== 'closed' || !describeRound(item).is_public) return false;
+  if (!isCards(item) || !isAnnounced(item)) return false;
   if (ui.merge_offered.includes(outcomeKey(item)) || isCarrying(state, ui) || isCarried(state, item)) return false;
   const { outcomes } = outcomesOf(state, item, currentRound(item));
   return (

@@ -1,6 +1,6 @@
 // A runoff: a vote between the options that are tied for the last places of another one. The server applies its result there. Pure.
 
-import { describeRound } from '../../shared/current_round.js';
+import { describeRound, isAnnounced } from '../../shared/current_round.js';
 import { itemsInOrder } from '../../shared/store.js';
 import { RUNOFF_TITLES } from '../editor/catalogue.js';
 import { derivedVote } from '../editor/derived_vote.js';
@@ -25,9 +25,7 @@ export function hasItsTie(state, { runoff_of, options = [] }) {
 /** Whether it is still to be opened, closed or revealed. @param {State} state @param {Item} runoff */
 export function isRunoffDue(state, runoff) {
   if (runoff.status === 'open') return true;
-  const { is_public, is_annulled } = describeRound(runoff),
-    is_over = runoff.status === 'closed' && is_public;
-  return !is_over && !is_annulled && hasItsTie(state, runoff);
+  return !isAnnounced(runoff) && !describeRound(runoff).is_annulled && hasItsTie(state, runoff);
 }
 
 /** @param {State} state @param {Item} item */

@@ -3,7 +3,7 @@
 import { isByTables } from '../../shared/projects.js';
 import { roleOf } from '../../shared/purpose.js';
 import { asksForReasons } from '../../shared/reasons.js';
-import { describeRound } from '../../shared/current_round.js';
+import { isAnnounced } from '../../shared/current_round.js';
 import { isCards } from '../../shared/stacks.js';
 import { itemsInOrder, openVotes } from '../../shared/store.js';
 import { isToCarry } from '../ideas/carry.js';
@@ -73,7 +73,7 @@ export function upcomingStep(state, ui, item) {
     if (item.status === 'open')
       return (needsOwnClose(state, item) ? null : stepPastPoll(state, ui, item)) ?? { do: 'close', item: item.id };
     if (item.replaced_by) return show(state.items[item.replaced_by]);
-    if (!describeRound(item).is_public) return { do: 'reveal', item: item.id };
+    if (!isAnnounced(item)) return { do: 'reveal', item: item.id };
   }
   if (!is_shown) return show(item);
   // The sample does not stop at each project or reason, so that it stays short.
@@ -220,8 +220,6 @@ export function itemsBeforeQuickQuestion(state, ui, current) {
   const item = state.items[state.stage.reached ?? ''] ?? current;
   if (!item) return [];
   const is_finished =
-    item.kind === 'vote'
-      ? item.status === 'closed' && describeRound(item).is_public && !createDay(state, ui.passed).followUp(item)
-      : state.stage.item !== null;
+    item.kind === 'vote' ? isAnnounced(item) && !createDay(state, ui.passed).followUp(item) : state.stage.item !== null;
   return state.order.slice(0, state.order.indexOf(item.id) + (is_finished ? 1 : 0));
 }

@@ -1,6 +1,6 @@
 // Says when the current item, or one that was made from it, no longer fits the result that it came from.
 
-import { describeRound } from '../../shared/current_round.js';
+import { isAnnounced } from '../../shared/current_round.js';
 import { Banner } from '../components/banner.jsx';
 import { useDesk } from '../components/context.js';
 import { isToCarry } from '../ideas/carry.js';
@@ -35,9 +35,7 @@ export function SourceWarning() {
     empty = [item, ...dependantsOf(state, item)].find(
       (one) =>
         isWaitingForOptions(one) &&
-        (one === item
-          ? !source || gave_nothing
-          : describeRound(item).is_public && item.status === 'closed' && !isToCarry(state, item)),
+        (one === item ? !source || gave_nothing : isAnnounced(item) && !isToCarry(state, item)),
     );
   if (empty) {
     const edit = { act: 'enter-options', label: t('enter_options'), run: () => dialogs.edit(empty) };

@@ -1,6 +1,6 @@
 // The ways in which the facilitator asks for reasons: a dialog for any vote, and an offer under a result.
 
-import { describeRound } from '../../shared/current_round.js';
+import { isAnnounced } from '../../shared/current_round.js';
 import { useState } from 'preact/hooks';
 import { randomId } from '../../shared/random_id.js';
 import { Banner } from '../components/banner.jsx';
@@ -89,8 +89,7 @@ export function ReasonsOffer({ item }) {
     { t, i18n, state, ui } = desk,
     key = `${outcomeKey(item)}/reasons`;
   const [is_busy, setBusy] = useState(false);
-  if (item.status !== 'closed' || ui.hidden || ui.passed.includes(key) || isSurvey(state) || isCarrying(state, ui))
-    return null;
+  if (ui.hidden || ui.passed.includes(key) || isSurvey(state) || isCarrying(state, ui)) return null;
   const close = closeResult(state, item),
     dismiss = {
       act: 'reasons-dismiss',
@@ -100,7 +99,7 @@ export function ReasonsOffer({ item }) {
   if (!close) {
     const ask = { act: 'reasons-optional', label: t('reasons_ask'), run: () => desk.dialogs.reasons(item) };
     const request = optionalRequest(state, item);
-    return describeRound(item).is_public && request && isPassedBy(state, request) ? (
+    return isAnnounced(item) && request && isPassedBy(state, request) ? (
       <Banner data-part="reasons-offer" text={t('reasons_offer')} list={[ask, dismiss]} />
     ) : null;
   }

@@ -1,5 +1,6 @@
 // Asking for reasons about a vote's options, and how such requests fit into the day. Pure.
 
+import { hasBegun } from '../../shared/current_round.js';
 import { roleOf } from '../../shared/purpose.js';
 import { itemsInOrder } from '../../shared/store.js';
 import { stockText } from '../editor/stock_texts.js';
@@ -29,17 +30,15 @@ export const requestsAbout = (state, { id }) =>
 
 /** The step that the agenda offers after this vote, and that the next key skips. @param {State} state @param {Item} vote */
 export const optionalRequest = (state, vote) =>
-  requestsAbout(state, vote).find(
-    ({ params, status, round }) => params?.reasons?.optional && status === 'waiting' && round === 1,
-  );
+  requestsAbout(state, vote).find((request) => request.params?.reasons?.optional && !hasBegun(request));
 
 /** Whether the day passes it by: it is optional, or it led to a round that has begun. @param {State} state @param {Item} item */
-export function isPassedBy(state, { params, status, round }) {
-  const request = params?.reasons;
+export function isPassedBy(state, item) {
+  const request = item.params?.reasons;
   if (!request) return false;
   // The sample shows every step.
-  if (status === 'waiting') return !!request.optional && round === 1 && !isStory(state.workshop, state.order);
-  return status === 'closed' && request.round !== undefined && state.items[request.vote]?.round >= request.round;
+  if (!hasBegun(item)) return !!request.optional && !isStory(state.workshop, state.order);
+  return item.status === 'closed' && request.round !== undefined && state.items[request.vote]?.round >= request.round;
 }
 
 /** The vote that is to be held again now that its reasons were heard. @param {State} state @param {Item} item */

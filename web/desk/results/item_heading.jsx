@@ -1,6 +1,6 @@
 // An item's title, state and rules.
 
-import { describeRound } from '../../shared/current_round.js';
+import { describeRound, isAnnounced } from '../../shared/current_round.js';
 import { batchSizeOf } from '../../shared/batches.js';
 import { isByTables } from '../../shared/projects.js';
 import { tooFewAnswersText } from '../../shared/result_status.js';
@@ -31,7 +31,7 @@ export function ItemHeading({ item, round }) {
         : display === 'at_close'
           ? 'results_at_close'
           : verbOf(item, is_seen ? 'results_seen' : 'results_unseen');
-  const is_public = item.secrecy === 'named' || isByTables(item) || (status === 'closed' && is_seen),
+  const is_public = item.secrecy === 'named' || isByTables(item) || isAnnounced(item, round),
     rare = is_public || warningFor(state, item, false)?.kind === 'live_weight' ? [] : rareWeights(state, item),
     groups = joinFacts(...rare.map(({ name }) => i18n.pick(name).text));
   const too_few = status !== 'waiting' && tooFewAnswersText(i18n, state, item, tallyOf(state, item.id, round));

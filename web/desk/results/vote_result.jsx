@@ -39,11 +39,11 @@ export function VoteResult({ item: planned, tools = [] }) {
     tally = tallyOf(state, item.id, round),
     result = tally?.result,
     record = roundOf(item, round);
-  const { status, check } = describeRound(item, round),
-    final = status === 'closed';
+  const { status, is_final: final, check } = describeRound(item, round),
+    is_waiting = status === 'waiting';
   const is_counted = (result?.turnout.ballots ?? 0) > 0 && !isWithheld(tally),
     by_tables = isByTables(item),
-    has_grid = by_tables && status !== 'waiting',
+    has_grid = by_tables && !is_waiting,
     has_options = (item.options ?? []).length > 0,
     has_groups = !by_tables && has_options && (tally?.groups?.length ?? 0) > 0,
     has_categories = categoriesOf(item).length > 0 || asksForReasons(item),
@@ -59,14 +59,14 @@ export function VoteResult({ item: planned, tools = [] }) {
     history = notices.filter(({ is_detail }) => is_detail);
   const is_growing = status === 'open' && !isSealed(item),
     heading = by_tables ? 'working_groups' : final ? 'result' : is_growing ? 'so_far' : 'the_options';
-  const is_cut = (shown && !!result?.untold) || (status !== 'waiting' && !by_tables && tally?.short),
+  const is_cut = (shown && !!result?.untold) || (!is_waiting && !by_tables && tally?.short),
     why_cut = final && tally?.short ? 'whole_coming' : result?.untold ? 'untold' : 'short_tally';
   return (
     <section
       class="live stack gap-2"
       aria-label={t('result')}
-      aria-busy={(status === 'closed' && !tally) || undefined}
-      data-waiting={status === 'waiting' || undefined}
+      aria-busy={(final && !tally) || undefined}
+      data-waiting={is_waiting || undefined}
     >
       <header class="live-head row">
         {((has_options && !is_number) || is_counted) && <h3 class="side-title">{t(heading)}</h3>}

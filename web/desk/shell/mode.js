@@ -1,5 +1,6 @@
 // The console's mode is part of its address, so that a reload keeps it.
 
+import { hasBegun } from '../../shared/current_round.js';
 import { isByTables } from '../../shared/projects.js';
 import { roleOf } from '../../shared/purpose.js';
 import { itemsInOrder } from '../../shared/store.js';
@@ -13,7 +14,7 @@ const MODES = ['prepare', 'present', 'results', 'plan'];
 export function modesOf({ state, ui }) {
   const has_objectives = itemsInOrder(state).some((item) =>
     isByTables(item)
-      ? item.status !== 'waiting' || item.round > 1
+      ? hasBegun(item)
       : ['priorities', 'funding'].includes(roleOf(item) ?? '') && item.stands !== undefined,
   );
   return MODES.filter((mode) => mode !== 'plan' || has_objectives || state.workshop?.review_of || ui.mode === mode);

@@ -2,7 +2,7 @@
 // button and a reload work.
 
 import { el, keyed, setShown, setText, setWords } from '../../shared/dom.js';
-import { currentRound, describeRound } from '../../shared/current_round.js';
+import { currentRound, isAnnounced } from '../../shared/current_round.js';
 import { buttonElement } from '../dock.js';
 import { tablet } from '../identity.js';
 import { createResultsView } from './view.js';
@@ -74,7 +74,7 @@ function createEarlierResult(context, id) {
     /** @param {import('../../shared/store.js').State} state @param {unknown} _ @param {{now: number, local: number}} clock */
     update(state, _, clock) {
       const item = state.items[id],
-        is_shown = item?.status === 'closed' && describeRound(item).is_public;
+        is_shown = !!item && isAnnounced(item);
       setText(back, i18n.t('history_all'));
       setText(note, i18n.t(item || !session.asks ? 'history_hidden' : 'late'));
       setShown(note, !is_shown);

@@ -13,11 +13,10 @@ import { Turnout } from './turnout.jsx';
 /** @param {Props} props */
 function VoteStatus({ scene, state, since }) {
   const { i18n } = useProjector();
-  const { item, round, status, view, tally } = scene,
+  const { item, round, tally, has_chart } = scene,
     { text, is } = statusOf(i18n, scene),
     secrecy = badgeText(i18n, item),
     quorum = pendingQuorumText(i18n, scene, state, since),
-    has_chart = status !== 'waiting' && ['results', 'closed', 'groups'].includes(view),
     coverage = has_chart && item && tally && coverageText(i18n, state, item, tally, tally.ballots + since);
   return (
     <>

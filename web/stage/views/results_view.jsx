@@ -25,10 +25,10 @@ const EXPLAINED = /** @type {const} */ (['how', 'decided', 'tie', 'margin', 'rob
 /** @param {import('../context.js').ViewProps} props */
 export function ResultsView({ scene, state, since }) {
   const { i18n } = useProjector();
-  const { item, tally, status } = scene;
+  const { item, tally, status, is_final } = scene;
   if (!item || !tally?.result) return null;
   const ranked = isSorted(state.stage, scene),
-    told = tell({ item, tally, final: status === 'closed' }, i18n, ranked),
+    told = tell({ item, tally, final: is_final }, i18n, ranked),
     before = scene.before && tell({ item, tally: scene.before, final: true }, i18n),
     face = faceOf(state.stage, scene),
     has_histogram = isNumberQuestion(item) && face === 'picture' && tally.result.decision?.is !== 'withheld';
@@ -68,7 +68,7 @@ export function ResultsView({ scene, state, since }) {
         <ResultChart told={told} before={before} breakdown={face === 'working'} numbered={numbered} />
       )}
       {face === 'explained' && <PagedExplanation explained={tally.explained} parts={EXPLAINED} />}
-      {!isCards(item) && <Tables item={item} tally={tally} is_final={status === 'closed'} ranked={ranked} />}
+      {!isCards(item) && <Tables item={item} tally={tally} is_final={is_final} ranked={ranked} />}
     </Screen>
   );
 }

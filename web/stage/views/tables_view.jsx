@@ -61,7 +61,7 @@ function Tile({ tile: { id, theme, what, project, answers }, paging, has_begun, 
 export function TablesView(props) {
   const { i18n } = useProjector();
   const { scene, state } = props,
-    { item, tally, status } = scene;
+    { item, tally, status, is_final } = scene;
   // Between the close and the reveal the server sends no result, and what the room has read stays.
   const result = useRef(tally?.result);
   result.current = tally?.result ?? result.current;
@@ -75,7 +75,7 @@ export function TablesView(props) {
     })),
     fit = useFit([item?.options, has_begun, dropped.join()], layouts, true),
     page = usePage(fit.pages);
-  const heading = status === 'closed' ? undefined : <Briefing scene={scene} state={state} />;
+  const heading = is_final ? undefined : <Briefing scene={scene} state={state} />;
   return (
     <Screen class="vote-tables" {...props} heading={heading}>
       <FitList class="tables" fit={fit} page={page} items={tiles}>

@@ -32,7 +32,15 @@ test('cards are wider where many ideas are long, but not for a single one', () =
 });
 
 const item = /** @type {any} */ ({ id: 'ideas', kind: 'vote', as: 'cards', title: 'Q', stands: 1 });
-const scene = /** @type {any} */ ({ item, view: 'closed', status: 'closed', stands: true, round: 1, earlier: false });
+const scene = /** @type {any} */ ({
+  item,
+  view: 'closed',
+  status: 'closed',
+  is_final: true,
+  stands: true,
+  round: 1,
+  earlier: false,
+});
 
 test('nobody votes on ideas or wins with one: no final result, no verdict, no order to choose', () => {
   assert.deepEqual(statusOf(i18n, scene), { text: 'status_closed', is: 'closed' });

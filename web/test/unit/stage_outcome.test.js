@@ -51,7 +51,16 @@ const tally = (decision = {}, more = {}, sheet = {}) =>
     sheet,
   });
 const scene = (more = {}) =>
-  /** @type {any} */ ({ view: 'closed', status: 'closed', stands: true, round: 1, idle: null, item: item(), ...more });
+  /** @type {any} */ ({
+    view: 'closed',
+    status: 'closed',
+    is_final: true,
+    stands: true,
+    round: 1,
+    idle: null,
+    item: item(),
+    ...more,
+  });
 const rejected = tally(
   { is: 'rejected', needed: '41', best: '35', of: '81' },
   {},
@@ -75,7 +84,7 @@ test('nobody is marked before the close, whoever would be adopted now', () => {
   const adopted = tally({ is: 'adopted', options: ['L'] });
   assert.deepEqual([...tell({ item: item(), tally: adopted, final: false }, i18n).adopted], []);
   assert.deepEqual([...tell({ item: item(), tally: adopted, final: true }, i18n).adopted], ['L']);
-  assert.equal(verdictOf(i18n, scene({ status: 'open', view: 'results', tally: adopted })), null);
+  assert.equal(verdictOf(i18n, scene({ status: 'open', is_final: false, view: 'results', tally: adopted })), null);
 });
 
 test('whether a vote is open or final stands in words', () => {
