@@ -18,10 +18,10 @@ import { reworded as inOneLanguage } from '../editor/revision.js';
 import { followUpRole } from '../editor/role.js';
 import { isSameWording, spellingOf } from '../paste/spelling.js';
 import { isWaitingForOptions } from '../state/steps.js';
-import { hasBallots } from '../state/ui.js';
+import { isEditable } from '../state/ui.js';
 import { withdrawnOptions } from '../state/withdrawn.js';
 import { groupsWithProjects, updateMethod } from './item_update.js';
-import { outcomesOf, sourceRound } from './outcomes.js';
+import { hasOutcome, outcomesOf, sourceRound } from './outcomes.js';
 import { runoffOf, tiedIn } from './runoff.js';
 import { basisOf, changesOf, isAnnulled, keptOptions, optionsFrom, sourceOf } from './source_changes.js';
 
@@ -58,8 +58,7 @@ export function ballotsFor(state, item) {
     at = items.indexOf(item);
   const free = [...items.slice(at + 1), ...items.slice(0, Math.max(0, at))].filter(
     (other) =>
-      other.kind === 'vote' &&
-      other.status === 'waiting' &&
+      isEditable(state, other) &&
       other.form?.ballot !== 'texts' &&
       !other.in_favour &&
       !other.runoff_of &&
@@ -68,8 +67,7 @@ export function ballotsFor(state, item) {
         other.role === 'election' ||
         !other.options?.length ||
         sourceOf(state, other) === item) &&
-      other !== item &&
-      !hasBallots(state, other),
+      other !== item,
   );
   const waits = (/** @type {Item} */ other) => other.carries === item.id;
   return [...free.filter(waits), ...free.filter((other) => !waits(other))];
@@ -97,7 +95,7 @@ export function isCarried(state, item) {
 
 /** Whether the next step after a vote is to carry on: something was decided or is to be asked, and no ballot has it yet. @param {State} state @param {Item} item */
 export function isToCarry(state, item) {
-  if (item.kind !== 'vote' || item.status !== 'closed' || item.runoff_of || state.workshop?.self_paced) return false;
+  if (!hasOutcome(item) || state.workshop?.self_paced) return false;
   const round = currentRound(item),
     votes = itemsInOrder(state).filter(({ runoff_of }) => !runoff_of);
   const is_done =

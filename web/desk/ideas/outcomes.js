@@ -32,6 +32,9 @@ export const isMostlySorted = (all) =>
   all.filter(({ topic }) => topic).length >= 2 &&
   all.reduce((lead, { topic, count = 0 }) => lead + (topic ? count : -count), 0) > 0;
 
+/** Whether a later step can use its outcome. That of a runoff belongs to the vote that was tied. @param {Item} item */
+export const hasOutcome = ({ status, runoff_of }) => status === 'closed' && !runoff_of;
+
 /** The round that other items are made from. @param {Item} item */
 export const sourceRound = ({ stands, round }) => stands ?? round;
 

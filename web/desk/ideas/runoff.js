@@ -4,11 +4,11 @@ import { describeRound, isAnnounced } from '../../shared/current_round.js';
 import { itemsInOrder } from '../../shared/store.js';
 import { RUNOFF_TITLES } from '../editor/catalogue.js';
 import { derivedVote } from '../editor/derived_vote.js';
-import { decisionOf, sourceRound } from './outcomes.js';
+import { decisionOf, hasOutcome, sourceRound } from './outcomes.js';
 
 /** The options between which a runoff could be held now. @param {State} state @param {Item} item @returns {string[]} */
 export function tiedIn(state, item) {
-  const decision = item.status === 'closed' && !item.runoff_of ? decisionOf(state, item) : undefined;
+  const decision = hasOutcome(item) ? decisionOf(state, item) : undefined;
   return decision?.is === 'tied' && item.options?.length ? (decision.open ?? []) : [];
 }
 

@@ -45,6 +45,12 @@ export function sourceOf(state, { runoff_of, carries, based_on, options = [] }) 
   return state.items[id ?? ''];
 }
 
+/** Its source, while that has yet to be held or finished. @param {State} state @param {Item} item @returns {Item | undefined} */
+export function pendingSource(state, item) {
+  const source = sourceOf(state, item);
+  return source?.status === 'closed' ? undefined : source;
+}
+
 /** The items that take their options from this one. @param {State} state @param {Item} source */
 export const dependantsOf = (state, source) =>
   itemsInOrder(state).filter((item) => !item.runoff_of && sourceOf(state, item) === source);

@@ -4,14 +4,13 @@ import { describeRound } from '../../shared/current_round.js';
 import { itemsInOrder } from '../../shared/store.js';
 import { Banner } from '../components/banner.jsx';
 import { useDesk } from '../components/context.js';
-import { decisionOf } from '../ideas/outcomes.js';
+import { decisionOf, hasOutcome } from '../ideas/outcomes.js';
 import { tiedIn } from '../ideas/runoff.js';
 import { currentItem, isCarrying } from '../state/ui.js';
 
 /** @param {State} state @param {Item} item */
 function unfilledSeats(state, item) {
-  const is_held = item.role === 'election' && !item.runoff_of && item.status === 'closed',
-    decision = is_held && decisionOf(state, item);
+  const decision = item.role === 'election' && hasOutcome(item) && decisionOf(state, item);
   return decision ? (item.params?.seats ?? 1) - (decision.options?.length ?? 0) : 0;
 }
 

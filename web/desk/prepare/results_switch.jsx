@@ -5,8 +5,8 @@ import { useDesk } from '../components/context.js';
 import { Checkbox } from '../components/fields.jsx';
 import { definitionOf } from '../editor/item_definition.js';
 import { canBeLive, displayOf, hasWeightRisk, holdFields } from '../editor/result_display.js';
+import { isEditable } from '../state/ui.js';
 import { perform } from './commands.js';
-import { isLocked } from './undo.js';
 
 /** @param {Definition} vote @param {State['workshop']} workshop @returns {string} the key of the message under the switch */
 function hintOf(vote, workshop) {
@@ -42,7 +42,7 @@ export function ResultsSwitch({ item }) {
   const desk = useDesk(),
     { state } = desk;
   // The projector follows the working groups whatever the setting is.
-  if (item.status !== 'waiting' || item.method === 'sheets' || isLocked(state, item)) return null;
+  if (!isEditable(state, item) || item.method === 'sheets') return null;
   if (!canBeLive(item, state.workshop)) return null;
   /** @param {Definition} changes */
   function save(changes) {

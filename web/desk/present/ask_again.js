@@ -4,7 +4,7 @@ import { randomId } from '../../shared/random_id.js';
 import { itemsInOrder } from '../../shared/store.js';
 import { derivedVote } from '../editor/derived_vote.js';
 import { definitionOf } from '../editor/item_definition.js';
-import { hasBallots } from '../state/ui.js';
+import { isEditable } from '../state/ui.js';
 
 /**
  * The commands, in order: close the vote, add its copy, and point the votes that wait for its outcome at the copy.
@@ -12,9 +12,7 @@ import { hasBallots } from '../state/ui.js';
  * @returns {Act[]}
  */
 export function askAgainActs(state, item, id) {
-  const dependants = itemsInOrder(state).filter(
-    (other) => other.carries === item.id && other.status === 'waiting' && !hasBallots(state, other),
-  );
+  const dependants = itemsInOrder(state).filter((other) => other.carries === item.id && isEditable(state, other));
   /** @type {Act[]} */
   const closing = item.status === 'open' ? [{ do: 'close', item: item.id }] : [];
   /** @type {Act[]} */

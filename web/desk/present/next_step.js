@@ -10,7 +10,8 @@ import { isToCarry } from '../ideas/carry.js';
 import { updateMethod } from '../ideas/item_update.js';
 import { mergesNext, topicsStep } from '../ideas/merge_step.js';
 import { dueRunoff, hasItsTie, isRunoffDue, tiedIn } from '../ideas/runoff.js';
-import { awaitsSource, changesOf, dependantsOf, sourceOf } from '../ideas/source_changes.js';
+import { awaitsSource, changesOf, dependantsOf, pendingSource, sourceOf } from '../ideas/source_changes.js';
+import { trackableItem } from '../projects/progress.js';
 import { questionStep } from '../questions/question_step.js';
 import { isPassedBy, voteToRepeat } from '../reasons/request.js';
 import { isStory } from '../sample/story.js';
@@ -102,14 +103,14 @@ function createDay(state, passed) {
     if (!isWaitingForOptions(item)) return true;
     const source = sourceOf(state, item);
     if (!source || path.includes(item)) return false;
-    return source.status === 'closed' ? isToCarry(state, source) : canBeHeld(source, [...path, item]);
+    return pendingSource(state, item) ? canBeHeld(source, [...path, item]) : isToCarry(state, source);
   }
 
   /** The step that brings a vote closer to having options. @param {Item} item @returns {Step | null} */
   function supply(item) {
     const source = sourceOf(state, item);
     if (!source || !canBeHeld(item)) return null;
-    if (source.status !== 'closed') return isWaitingForOptions(source) ? supply(source) : show(source, 'source');
+    if (pendingSource(state, item)) return isWaitingForOptions(source) ? supply(source) : show(source, 'source');
     const runoff = dueRunoff(state, source);
     return runoff ? show(runoff, 'source') : { do: 'carry', item: source.id };
   }
@@ -143,7 +144,7 @@ function createDay(state, passed) {
     if (item.runoff_of) {
       const source = sourceOf(state, item);
       if (!source) return null;
-      if (source.status !== 'closed') return show(source, 'source');
+      if (pendingSource(state, item)) return show(source, 'source');
       return tiedIn(state, source).length > 0 || isBefore(item, reached) ? followUp(source) : show(source, 'settled');
     }
     const runoff = dueRunoff(state, item);
@@ -166,8 +167,7 @@ function createDay(state, passed) {
     if (item.replaced_by || isPassedBy(state, item) || lacksOptions(item)) return false;
     if (item.runoff_of) return isRunoffDue(state, item);
     if (!isWaitingForOptions(item)) return true;
-    const source = sourceOf(state, item);
-    return canBeHeld(item) && (source?.status === 'closed' || !isBefore(item, source));
+    return canBeHeld(item) && !isBefore(item, pendingSource(state, item));
   }
 
   /**
@@ -205,8 +205,8 @@ function createDay(state, passed) {
 
   /** Where working groups wrote projects, the day ends with the plan. @param {Item} item @returns {Step | null} */
   function leave(item) {
-    const has_plan = !state.workshop?.review_of && items.some((each) => isByTables(each) && each.status === 'closed');
-    return onward(item) ?? (has_plan && state.stage.view !== 'plan' ? { do: 'plan', item: item.id } : null);
+    const is_plan_due = trackableItem(state) && state.stage.view !== 'plan';
+    return onward(item) ?? (is_plan_due ? { do: 'plan', item: item.id } : null);
   }
 
   return { begin, followUp, onward, leave, isDetour };

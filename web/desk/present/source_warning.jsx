@@ -8,9 +8,9 @@ import { changeSentences } from '../ideas/change_text.js';
 import { updateMethod } from '../ideas/item_update.js';
 import { removeOptionsCommand } from '../ideas/remove_options.js';
 import { hasItsTie } from '../ideas/runoff.js';
-import { awaitsSource, changesOf, dependantsOf, sourceOf } from '../ideas/source_changes.js';
+import { awaitsSource, changesOf, dependantsOf, pendingSource, sourceOf } from '../ideas/source_changes.js';
 import { isWaitingForOptions } from '../state/steps.js';
-import { currentItem, hasBallots, isCarrying } from '../state/ui.js';
+import { currentItem, hasBallots, isCarrying, isEditable } from '../state/ui.js';
 import { withdrawnOptions } from '../state/withdrawn.js';
 
 export function SourceWarning() {
@@ -31,11 +31,9 @@ export function SourceWarning() {
   }
   if (item.status !== 'closed' && awaitsSource(state, item))
     return <Banner data-warning="source_open" text={t('warning_source_open', { title })} />;
-  const gave_nothing = source?.status === 'closed' && !isToCarry(state, source),
+  const gets_nothing = !source || !(pendingSource(state, item) || isToCarry(state, source)),
     empty = [item, ...dependantsOf(state, item)].find(
-      (one) =>
-        isWaitingForOptions(one) &&
-        (one === item ? !source || gave_nothing : isAnnounced(item) && !isToCarry(state, item)),
+      (one) => isWaitingForOptions(one) && (one === item ? gets_nothing : isAnnounced(item) && !isToCarry(state, item)),
     );
   if (empty) {
     const edit = { act: 'enter-options', label: t('enter_options'), run: () => dialogs.edit(empty) };
@@ -58,7 +56,7 @@ function Outdated({ item }) {
   if (!changes) return null;
   const { source } = changes,
     gone =
-      item.status === 'waiting' && updateMethod(state, item) === 'replace'
+      isEditable(state, item) && updateMethod(state, item) === 'replace'
         ? withdrawnOptions(state, item).filter((one) => !changes.reworded.includes(one))
         : [],
     titles = { title: i18n.pick(item.title).text, source: i18n.pick(source.title).text };

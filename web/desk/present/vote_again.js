@@ -10,6 +10,7 @@ import { randomSuffix, withIds } from '../editor/ids.js';
 import { definitionOf } from '../editor/item_definition.js';
 import { fittedParams } from '../ideas/carry.js';
 import { isAnnulled } from '../ideas/source_changes.js';
+import { isLocked } from '../prepare/undo.js';
 import { hasProgress } from '../projects/progress.js';
 import { canReopen, hasBallots } from '../state/ui.js';
 
@@ -29,13 +30,14 @@ export const ballotsToAnnul = (state, item, round) =>
 /** @param {State} state @param {Item} item @returns {Choice[]} none if the vote cannot be repeated now */
 export function voteAgainChoices(state, item) {
   if (item.kind !== 'vote' || item.replaced_by || state.workshop?.self_paced || hasProgress(state, item)) return [];
+  const can_add_round = item.status === 'closed';
   // A new round starts with empty sheets, so group work has one only when it cannot be continued.
-  if (isByTables(item)) return item.status === 'closed' && !canReopen(item) ? ['round'] : [];
+  if (isByTables(item)) return can_add_round && !canReopen(item) ? ['round'] : [];
   /** @type {Record<Choice, boolean>} */
   const offered = {
     test: ballotsToAnnul(state, item, item.round) > 0,
-    options: hasEditableList(state, item) && (hasBallots(state, item) || item.status === 'open'),
-    round: item.status === 'closed',
+    options: hasEditableList(state, item) && isLocked(state, item),
+    round: can_add_round,
   };
   return /** @type {Choice[]} */ (Object.keys(offered)).filter((choice) => offered[choice]);
 }

@@ -9,7 +9,7 @@ import { isSecrecyLocked } from '../editor/draft.js';
 import { withSafeIds } from '../editor/ids.js';
 import { definitionOf } from '../editor/item_definition.js';
 import { rareWeights } from '../state/rare_weights.js';
-import { currentItem, hasBallots, isArmed, leftOpen } from '../state/ui.js';
+import { currentItem, isArmed, isEditable, leftOpen } from '../state/ui.js';
 import { warningFor } from '../state/warnings.js';
 import { askAgain } from './ask_again.js';
 
@@ -84,7 +84,7 @@ function alternatives(desk, { kind, item }, dismiss) {
       ['keep-open', 'keep_open_no_timer', () => desk.perform({ do: 'countdown', item: item.id, seconds: 0 })],
       again('close_ask_again'),
     ];
-  const is_editable = item.status === 'waiting' && !hasBallots(desk.state, item),
+  const is_editable = isEditable(desk.state, item),
     hide = is_editable
       ? replace({ results: 'hidden', batch: undefined })
       : () => desk.perform({ do: 'hide', item: item.id });

@@ -127,6 +127,9 @@ export function hasBallots(state, item) {
   );
 }
 
+/** Whether a vote can be given another definition without closing it or losing a ballot. @param {State} state @param {Item} item */
+export const isEditable = (state, item) => item.status === 'waiting' && !hasBallots(state, item);
+
 /** @param {Ui} ui @param {Item} item @param {number} now */
 export function isArmed(ui, item, now) {
   return ui.armed !== null && ui.armed.item === item.id && now < ui.armed.until;
