@@ -11,11 +11,14 @@ export function createMeta(i18n) {
   const root = el('div', { class: 'meta' }, status, round);
   return {
     root,
-    /** @param {Item} item @param {number} shown_round @param {string} text none leaves only the round */
-    update(item, shown_round, text) {
+    /**
+     * @param {Item} item @param {number} shown_round @param {string} text none leaves only the round
+     * @param {boolean} [is_marked] the text stands out, because people are voting
+     */
+    update(item, shown_round, text, is_marked) {
       setText(status, text);
       setShown(status, !!text);
-      setAttr(status, 'class', item.status === 'open' && shown_round === item.round ? 'chip chip-counted' : 'chip');
+      setAttr(status, 'class', is_marked ? 'chip chip-counted' : 'chip');
       setText(round, i18n.t('round', { n: shown_round }));
       setShown(round, item.round > 1);
       setShown(root, !!text || item.round > 1);

@@ -45,18 +45,20 @@ export function viewOf(state, wish = {}) {
 
 /** @param {State} state @param {Item} item @returns {View} */
 export function viewOfItem(state, item) {
-  const is_projected = state.stage.item === item.id && item.status !== 'open',
-    round = (is_projected && state.stage.round) || currentRound(item);
-  return { name: nameFor(state, item, round), item, round };
+  if (item.kind === 'vote' && item.status === 'open') {
+    const is_barred = onlyWatches(state) || state.you?.too_late?.includes(item.id);
+    return { name: is_barred ? 'waiting' : 'vote', item, round: item.round };
+  }
+  const round = (state.stage.item === item.id && state.stage.round) || currentRound(item);
+  return { name: nameFor(item, round), item, round };
 }
 
 /** @param {State} state */
 const onlyWatches = ({ you }) => you?.outside || you?.needs_card;
 
-/** @param {State} state @param {Item} item @param {number} round @returns {Name} */
-function nameFor(state, item, round) {
+/** For an item that takes no ballots now. @param {Item} item @param {number} round @returns {Name} */
+function nameFor(item, round) {
   if (item.kind !== 'vote') return item.kind;
-  if (item.status === 'open') return onlyWatches(state) || state.you?.too_late?.includes(item.id) ? 'waiting' : 'vote';
   const { status, is_public, is_annulled } = describeRound(item, round);
   // Why a round is void is told beside its result, also where that is not shown.
   return status === 'waiting' ? 'waiting' : is_public || is_annulled ? 'results' : 'closed';

@@ -45,10 +45,12 @@ export function AssistantPage({ view }) {
   );
 }
 
+/** Above zero if the room is busy with it: an open item counts for more than the one on the projector. @param {State} state @param {Item} item */
+const urgencyOf = ({ stage }, { id, status }) => Number(status === 'open') * 2 + Number(id === stage.item);
+
 /** Within a task, open items come first, then the latest. @param {State} state @returns {Job[]} */
 function jobsOf(state) {
-  const rank = (/** @type {Item} */ item) => Number(item.status === 'open') * 2 + Number(item.id === state.stage.item),
-    items = [...itemsInOrder(state)].reverse().sort((a, b) => rank(b) - rank(a));
+  const items = [...itemsInOrder(state)].reverse().sort((a, b) => urgencyOf(state, b) - urgencyOf(state, a));
   /** @param {Job['task']} task @param {(item: Item, state: State) => unknown} applies */
   const jobs = (task, applies) =>
     items.filter((item) => applies(item, state)).map((item) => ({ task, id: item.id, item }));
@@ -65,7 +67,7 @@ function Jobs() {
     chosen = useRef(/** @type {Job | undefined} */ (undefined));
   const job =
     jobs.find(({ id }) => id === chosen.current?.id) ??
-    jobs.find(({ item }) => !item || item.status === 'open' || item.id === state.stage.item) ??
+    jobs.find(({ item }) => !item || urgencyOf(state, item) > 0) ??
     jobs[0];
   chosen.current = job;
   if (!job) return <main class="assistant-main soft">{t('assistant_idle')}</main>;
@@ -76,7 +78,8 @@ function Jobs() {
     desk.change({});
   }
   const alike = jobs.filter(({ task }) => task === job.task),
-    newer = job.item?.status !== 'open' && alike.find(({ item }) => item?.status === 'open');
+    running = alike.filter(({ item }) => item?.status === 'open'),
+    newer = !running.includes(job) && running[0];
   const tabs = [...new Set(jobs.map(({ task }) => task))].map((task) => ({
     act: `task-${task}`,
     label: task === 'questions' ? labelWithPending(desk, 'qa_short') : t(`assistant_tab_${task}`),

@@ -2,14 +2,14 @@
 
 import { categoriesOf } from '../../shared/categories.js';
 import { asksForReasons } from '../../shared/reasons.js';
+import { isSealed } from '../../shared/secrecy.js';
 import { isCards } from '../../shared/stacks.js';
 
 /** The server's limit is 1,000 bytes. */
 export const TEXT_LENGTH_MAX = 300;
 
 /** @param {Item} item */
-export const hasBoard = ({ form, status, secrecy }) =>
-  form?.ballot === 'texts' && (status === 'closed' || (status === 'open' && secrecy !== 'secret'));
+export const hasBoard = (item) => item.form?.ballot === 'texts' && item.status !== 'waiting' && !isSealed(item);
 
 /** As opposed to the single words of a cloud. @param {Item} item */
 export const collectsIdeas = (item) => isCards(item) || asksForReasons(item) || categoriesOf(item).length > 0;

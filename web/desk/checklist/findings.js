@@ -75,6 +75,12 @@ export function findingsOf(state, { lacksImage, unsaved }) {
   }
   /** @param {Finding['kind'] | null | false} kind @param {string} [item] @returns {Finding | false} */
   const finding = (kind, item) => !!kind && { kind, item };
+  /** @param {Item} vote */
+  const beforeOpening = (vote) => [
+    finding(voteProblem(state, vote), vote.id),
+    finding(vote.method !== 'sheets' && hasRepeatedOption(vote) && 'repeated_option', vote.id),
+    finding(overridesOf(vote, workshop).length > 0 && 'own_rules', vote.id),
+  ];
   return [
     finding(state.join?.alone ? 'no_network' : !!state.join?.local && 'local_address'),
     finding(isTested(state) && 'tested'),
@@ -86,12 +92,7 @@ export function findingsOf(state, { lacksImage, unsaved }) {
     incomplete.length > 0 && { kind: /** @type {const} */ ('untranslated'), languages: incomplete },
     ...unsaved.map((id) => finding('unsaved', id)),
     ...itemsInOrder(state).flatMap((item) => [
-      finding(item.kind === 'vote' && item.status === 'waiting' && voteProblem(state, item), item.id),
-      finding(
-        item.status === 'waiting' && item.method !== 'sheets' && hasRepeatedOption(item) && 'repeated_option',
-        item.id,
-      ),
-      finding(item.status === 'waiting' && overridesOf(item, workshop).length > 0 && 'own_rules', item.id),
+      ...(item.status === 'waiting' ? beforeOpening(item) : []),
       finding(lacksImage(item) && 'image', item.id),
       outdated(item.id),
     ]),

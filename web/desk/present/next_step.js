@@ -46,7 +46,7 @@ export function itemToReturnTo(state, ui, item) {
 
 /** The step past an open poll on the projector, if the agenda has one. @param {State} state @param {Ui} ui @param {Item} item */
 export function stepPastPoll(state, ui, item) {
-  if (item.status !== 'open' || !isShown(item, state.stage)) return null;
+  if (!isShown(item, state.stage)) return null;
   const step = createDay(state, ui.passed).onward(item);
   return step?.do === 'show' && pollLeftBehind(state, step.item) ? step : null;
 }

@@ -21,7 +21,8 @@ import { isPassedBy, optionalRequest, reasonsDefinition } from './request.js';
  */
 async function askForReasons(desk, vote, limits) {
   const languages = desk.state.workshop?.languages ?? [],
-    planned = vote.status === 'closed' ? optionalRequest(desk.state, vote) : undefined,
+    follows_vote = vote.status === 'closed',
+    planned = follows_vote ? optionalRequest(desk.state, vote) : undefined,
     id = planned?.id ?? `reasons-${randomId().slice(0, 8)}`,
     definition = reasonsDefinition({ vote: vote.id, ...limits }, languages),
     what = withWordLanguages(
@@ -29,7 +30,7 @@ async function askForReasons(desk, vote, limits) {
       languages,
     );
   await askOrThrow(desk, planned ? { do: 'replace', item: id, what } : { do: 'add', after: vote.id, what });
-  if (vote.status !== 'closed') await askOrThrow(desk, { do: 'move', item: vote.id, after: id });
+  if (!follows_vote) await askOrThrow(desk, { do: 'move', item: vote.id, after: id });
   await desk.commands.open(desk.state.items[id]);
 }
 

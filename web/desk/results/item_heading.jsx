@@ -34,7 +34,7 @@ export function ItemHeading({ item, round }) {
   const is_public = item.secrecy === 'named' || isByTables(item) || isAnnounced(item, round),
     rare = is_public || warningFor(state, item, false)?.kind === 'live_weight' ? [] : rareWeights(state, item),
     groups = joinFacts(...rare.map(({ name }) => i18n.pick(name).text));
-  const too_few = status !== 'waiting' && tooFewAnswersText(i18n, state, item, tallyOf(state, item.id, round));
+  const too_few = tooFewAnswersText(i18n, state, item, tallyOf(state, item.id, round));
   return (
     <div class="now-head stack gap-1">
       {title}

@@ -17,7 +17,8 @@ export function createSoonView({ i18n, session }) {
     /** @param {import('../../shared/store.js').State} state @param {import('../view.js').View} view */
     update(state, { item, round }) {
       if (!item) return;
-      meta.update(item, round, i18n.t(item.status === 'open' ? 'open' : 'soon'));
+      const others_vote = item.status === 'open';
+      meta.update(item, round, i18n.t(others_vote ? 'open' : 'soon'), others_vote);
       question.update(item);
       keyed(
         list,

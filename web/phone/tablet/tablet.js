@@ -23,6 +23,10 @@ const standings = ({ state, voting }) =>
     .filter(({ kind, form }) => kind === 'vote' && form?.ballot !== 'sheets')
     .map((item) => ({ item, ...voting.standing(item, item.round, state.mine[item.id]) }));
 
+/** The open votes that do not have this person's ballot yet. @param {Session} session */
+const dueVotes = (session) =>
+  standings(session).filter(({ item, name }) => item.status === 'open' && name !== 'counted');
+
 /** What the tablet shows in place of what a phone would: `pass` it on, `rest` until a vote opens, or the next open vote. @param {any} view @param {Session} session @returns {View | {name: 'pass'|'rest', item: null, round: 0}} */
 export function turnOf(view, session) {
   if (!session.state.welcomed) return view;
@@ -31,10 +35,11 @@ export function turnOf(view, session) {
   const all = standings(session),
     next =
       all.find(({ item, name, pending }) => pending || (item.status === 'closed' && name === 'refused')) ??
-      all.find(({ item, name }) => item.status === 'open' && name !== 'counted');
-  if (next?.item.status === 'open' && view.name === 'group') return view;
-  if (next) return { name: next.item.status === 'open' ? 'vote' : 'closed', item: next.item, round: next.item.round };
-  return { name: all.some(({ name }) => name === 'counted') ? 'pass' : 'rest', item: null, round: 0 };
+      dueVotes(session)[0];
+  if (!next) return { name: all.some(({ name }) => name === 'counted') ? 'pass' : 'rest', item: null, round: 0 };
+  const { item } = next;
+  if (item.status !== 'open') return { name: 'closed', item, round: item.round };
+  return view.name === 'group' ? view : { name: 'vote', item, round: item.round };
 }
 
 /**
@@ -44,9 +49,7 @@ export function turnOf(view, session) {
 export const hasOutdatedThanks = (session, was_read) =>
   !!session.storage.get(DONE) &&
   session.heard &&
-  standings(session).some(
-    ({ item, name }) => item.status === 'open' && (was_read || isPaperOnly(item)) && name === 'draft',
-  );
+  dueVotes(session).some(({ item, name }) => (was_read || isPaperOnly(item)) && name === 'draft');
 
 /** Everything of this person goes, and the next one comes in by a connection of their own. @param {Context} context */
 export function forget({ session, again }) {

@@ -110,7 +110,7 @@ export function createTableView(context) {
       for (const part of [seat, overview, move, foot]) setShown(part, !!table && !writes);
       const is_time_up = (timeLeft(item, clock.now) ?? 1) <= 0,
         status = writes ? `${tableName(i18n, table.id)} · ${i18n.pick(table.text).text}` : i18n.t('tables_open');
-      meta.update(item, item.round, is_time_up ? i18n.t('time_up') : status);
+      meta.update(item, item.round, is_time_up ? i18n.t('time_up') : status, true);
       setText(ask, i18n.t('table_ask'));
       setWords(note, i18n.pick(item.note));
       setShown(note, !!item.note);
