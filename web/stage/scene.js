@@ -106,7 +106,7 @@ function voteScene(state, item, round) {
     before: tally?.compare ? tallyOf(state, item.id, tally.compare) : null,
     status,
     is_final,
-    has_chart: status !== 'waiting' && ['results', 'closed', 'groups'].includes(view),
+    has_chart: ['results', 'closed', 'groups'].includes(view),
     tally,
     uncut,
     check,

@@ -27,7 +27,7 @@ let announced = 0;
 function showTabs(context, { name, item }) {
   const { i18n, session, late } = context,
     { stage } = session.state,
-    has_result_in_view = name === 'results' && item?.status === 'closed' && item.revealed,
+    has_result_in_view = name === 'results' && !!item?.revealed,
     current = name === 'history' ? results : name === 'questions' ? questions : name === 'receipts' ? null : now;
   setShown(results, (stage.results ?? 0) > Number(has_result_in_view) || name === 'history');
   setShown(questions, !!stage.questions && !!late.get('questions'));

@@ -25,14 +25,14 @@ const EXPLAINED = /** @type {const} */ (['how', 'decided', 'tie', 'margin', 'rob
 /** @param {import('../context.js').ViewProps} props */
 export function ResultsView({ scene, state, since }) {
   const { i18n } = useProjector();
-  const { item, tally, status, is_final } = scene;
+  const { item, tally, is_final } = scene;
   if (!item || !tally?.result) return null;
   const ranked = isSorted(state.stage, scene),
     told = tell({ item, tally, final: is_final }, i18n, ranked),
     before = scene.before && tell({ item, tally: scene.before, final: true }, i18n),
     face = faceOf(state.stage, scene),
     has_histogram = isNumberQuestion(item) && face === 'picture' && tally.result.decision?.is !== 'withheld';
-  const rules = status === 'open' ? ruleParts(i18n, item).join(' · ') : '';
+  const rules = is_final ? '' : ruleParts(i18n, item).join(' · ');
   const heading = (
     <Heading scene={scene} state={state} brief={has_histogram}>
       {rules && <p data-fact="rules">{rules}</p>}
