@@ -45,7 +45,7 @@ export function viewOf(state, wish = {}) {
 
 /** @param {State} state @param {Item} item @returns {View} */
 export function viewOfItem(state, item) {
-  if (item.kind === 'vote' && item.status === 'open') {
+  if (item.status === 'open') {
     const is_barred = onlyWatches(state) || state.you?.too_late?.includes(item.id);
     return { name: is_barred ? 'waiting' : 'vote', item, round: item.round };
   }

@@ -37,9 +37,3 @@ export function describeRound(item, number = currentRound(item)) {
 
 /** Whether any round of a vote has been opened. @param {Item} item */
 export const hasBegun = ({ kind, status, round }) => kind === 'vote' && (status !== 'waiting' || round > 1);
-
-/** Whether the room has been given the round's final result. @param {Item} item */
-export function isAnnounced(item, number = currentRound(item)) {
-  const { is_final, is_public } = describeRound(item, number);
-  return is_final && is_public;
-}

@@ -178,7 +178,7 @@ export function itemsInOrder(state) {
 
 /** @param {State} state @returns {Item[]} in the order of the agenda */
 export function openVotes(state) {
-  return itemsInOrder(state).filter(({ kind, status }) => kind === 'vote' && status === 'open');
+  return itemsInOrder(state).filter(({ status }) => status === 'open');
 }
 
 /**

@@ -1,6 +1,7 @@
 // What follows the close of a round of ideas: the board, or the vote on its topics. Pure.
 
-import { currentRound, isAnnounced } from '../../shared/current_round.js';
+import { isAnnounced } from '../../shared/announced.js';
+import { currentRound } from '../../shared/current_round.js';
 import { isCards } from '../../shared/stacks.js';
 import { repeatAmong } from '../paste/spelling.js';
 import { isWaitingForOptions } from '../state/steps.js';

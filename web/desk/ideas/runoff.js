@@ -1,6 +1,7 @@
 // A runoff: a vote between the options that are tied for the last places of another one. The server applies its result there. Pure.
 
-import { describeRound, isAnnounced } from '../../shared/current_round.js';
+import { isAnnounced } from '../../shared/announced.js';
+import { describeRound } from '../../shared/current_round.js';
 import { itemsInOrder } from '../../shared/store.js';
 import { RUNOFF_TITLES } from '../editor/catalogue.js';
 import { derivedVote } from '../editor/derived_vote.js';

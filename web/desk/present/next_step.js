@@ -1,9 +1,9 @@
 // What the main button and the next key do. From any state, they lead to the end of the agenda without a refusal. Pure.
 
+import { isAnnounced } from '../../shared/announced.js';
 import { isByTables } from '../../shared/projects.js';
 import { roleOf } from '../../shared/purpose.js';
 import { asksForReasons } from '../../shared/reasons.js';
-import { isAnnounced } from '../../shared/current_round.js';
 import { isCards } from '../../shared/stacks.js';
 import { itemsInOrder, openVotes } from '../../shared/store.js';
 import { isToCarry } from '../ideas/carry.js';

@@ -1,6 +1,6 @@
 // Says when the current item, or one that was made from it, no longer fits the result that it came from.
 
-import { isAnnounced } from '../../shared/current_round.js';
+import { isAnnounced } from '../../shared/announced.js';
 import { Banner } from '../components/banner.jsx';
 import { useDesk } from '../components/context.js';
 import { isToCarry } from '../ideas/carry.js';

@@ -1,6 +1,6 @@
 // The ways in which the facilitator asks for reasons: a dialog for any vote, and an offer under a result.
 
-import { isAnnounced } from '../../shared/current_round.js';
+import { isAnnounced } from '../../shared/announced.js';
 import { useState } from 'preact/hooks';
 import { randomId } from '../../shared/random_id.js';
 import { Banner } from '../components/banner.jsx';

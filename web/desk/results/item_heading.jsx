@@ -1,6 +1,7 @@
 // An item's title, state and rules.
 
-import { describeRound, isAnnounced } from '../../shared/current_round.js';
+import { isAnnounced } from '../../shared/announced.js';
+import { describeRound } from '../../shared/current_round.js';
 import { batchSizeOf } from '../../shared/batches.js';
 import { isByTables } from '../../shared/projects.js';
 import { tooFewAnswersText } from '../../shared/result_status.js';

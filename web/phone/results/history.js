@@ -1,8 +1,9 @@
 // The results that were revealed earlier: their list, and each one again. The URL's fragment says which, so that the browser's Back
 // button and a reload work.
 
+import { isAnnounced } from '../../shared/announced.js';
 import { el, keyed, setShown, setText, setWords } from '../../shared/dom.js';
-import { currentRound, isAnnounced } from '../../shared/current_round.js';
+import { currentRound } from '../../shared/current_round.js';
 import { buttonElement } from '../dock.js';
 import { tablet } from '../identity.js';
 import { createResultsView } from './view.js';
