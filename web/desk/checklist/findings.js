@@ -1,5 +1,6 @@
 // What would go wrong if the workshop began now. Pure.
 
+import { hasBegun } from '../../shared/current_round.js';
 import { sameForm } from '../../shared/same_form.js';
 import { itemsInOrder } from '../../shared/store.js';
 import { overridesOf } from '../meeting/rules.js';
@@ -36,7 +37,7 @@ export function isTested(state) {
   const votes = itemsInOrder(state).filter(({ kind }) => kind === 'vote'),
     rounds = votes.flatMap((vote) => vote.rounds ?? []);
   if (Math.max(state.room.voters, ...rounds.map(({ ballots }) => ballots)) > TEST_PARTICIPANTS_MAX) return false;
-  return state.room.voters > 0 || rounds.some(({ status }) => status !== 'waiting');
+  return state.room.voters > 0 || votes.some(hasBegun);
 }
 
 /** @param {State} state @param {Item} vote that has not been opened @returns {Finding['kind'] | null} */
@@ -74,6 +75,12 @@ export function findingsOf(state, { lacksImage, unsaved }) {
   }
   /** @param {Finding['kind'] | null | false} kind @param {string} [item] @returns {Finding | false} */
   const finding = (kind, item) => !!kind && { kind, item };
+  /** @param {Item} vote */
+  const beforeOpening = (vote) => [
+    finding(voteProblem(state, vote), vote.id),
+    finding(vote.method !== 'sheets' && hasRepeatedOption(vote) && 'repeated_option', vote.id),
+    finding(overridesOf(vote, workshop).length > 0 && 'own_rules', vote.id),
+  ];
   return [
     finding(state.join?.alone ? 'no_network' : !!state.join?.local && 'local_address'),
     finding(isTested(state) && 'tested'),
@@ -85,12 +92,7 @@ export function findingsOf(state, { lacksImage, unsaved }) {
     incomplete.length > 0 && { kind: /** @type {const} */ ('untranslated'), languages: incomplete },
     ...unsaved.map((id) => finding('unsaved', id)),
     ...itemsInOrder(state).flatMap((item) => [
-      finding(item.kind === 'vote' && item.status === 'waiting' && voteProblem(state, item), item.id),
-      finding(
-        item.status === 'waiting' && item.method !== 'sheets' && hasRepeatedOption(item) && 'repeated_option',
-        item.id,
-      ),
-      finding(item.status === 'waiting' && overridesOf(item, workshop).length > 0 && 'own_rules', item.id),
+      ...(item.status === 'waiting' ? beforeOpening(item) : []),
       finding(lacksImage(item) && 'image', item.id),
       outdated(item.id),
     ]),

@@ -1,14 +1,15 @@
 // A runoff: a vote between the options that are tied for the last places of another one. The server applies its result there. Pure.
 
+import { isAnnounced } from '../../shared/announced.js';
 import { describeRound } from '../../shared/current_round.js';
 import { itemsInOrder } from '../../shared/store.js';
 import { RUNOFF_TITLES } from '../editor/catalogue.js';
 import { derivedVote } from '../editor/derived_vote.js';
-import { decisionOf, sourceRound } from './outcomes.js';
+import { decisionOf, hasOutcome, sourceRound } from './outcomes.js';
 
 /** The options between which a runoff could be held now. @param {State} state @param {Item} item @returns {string[]} */
 export function tiedIn(state, item) {
-  const decision = item.status === 'closed' && !item.runoff_of ? decisionOf(state, item) : undefined;
+  const decision = hasOutcome(item) ? decisionOf(state, item) : undefined;
   return decision?.is === 'tied' && item.options?.length ? (decision.open ?? []) : [];
 }
 
@@ -25,9 +26,7 @@ export function hasItsTie(state, { runoff_of, options = [] }) {
 /** Whether it is still to be opened, closed or revealed. @param {State} state @param {Item} runoff */
 export function isRunoffDue(state, runoff) {
   if (runoff.status === 'open') return true;
-  const { is_public, is_annulled } = describeRound(runoff),
-    is_over = runoff.status === 'closed' && is_public;
-  return !is_over && !is_annulled && hasItsTie(state, runoff);
+  return !isAnnounced(runoff) && !describeRound(runoff).is_annulled && hasItsTie(state, runoff);
 }
 
 /** @param {State} state @param {Item} item */

@@ -1,16 +1,17 @@
 // What the main button and the next key do. From any state, they lead to the end of the agenda without a refusal. Pure.
 
+import { isAnnounced } from '../../shared/announced.js';
 import { isByTables } from '../../shared/projects.js';
 import { roleOf } from '../../shared/purpose.js';
 import { asksForReasons } from '../../shared/reasons.js';
-import { describeRound } from '../../shared/current_round.js';
 import { isCards } from '../../shared/stacks.js';
-import { itemsInOrder } from '../../shared/store.js';
+import { itemsInOrder, openVotes } from '../../shared/store.js';
 import { isToCarry } from '../ideas/carry.js';
 import { updateMethod } from '../ideas/item_update.js';
 import { mergesNext, topicsStep } from '../ideas/merge_step.js';
 import { dueRunoff, hasItsTie, isRunoffDue, tiedIn } from '../ideas/runoff.js';
-import { awaitsSource, changesOf, dependantsOf, sourceOf } from '../ideas/source_changes.js';
+import { awaitsSource, changesOf, dependantsOf, pendingSource, sourceOf } from '../ideas/source_changes.js';
+import { trackableItem } from '../projects/progress.js';
 import { questionStep } from '../questions/question_step.js';
 import { isPassedBy, voteToRepeat } from '../reasons/request.js';
 import { isStory } from '../sample/story.js';
@@ -45,7 +46,7 @@ export function itemToReturnTo(state, ui, item) {
 
 /** The step past an open poll on the projector, if the agenda has one. @param {State} state @param {Ui} ui @param {Item} item */
 export function stepPastPoll(state, ui, item) {
-  if (item.status !== 'open' || !isShown(item, state.stage)) return null;
+  if (!isShown(item, state.stage)) return null;
   const step = createDay(state, ui.passed).onward(item);
   return step?.do === 'show' && pollLeftBehind(state, step.item) ? step : null;
 }
@@ -73,7 +74,7 @@ export function upcomingStep(state, ui, item) {
     if (item.status === 'open')
       return (needsOwnClose(state, item) ? null : stepPastPoll(state, ui, item)) ?? { do: 'close', item: item.id };
     if (item.replaced_by) return show(state.items[item.replaced_by]);
-    if (!describeRound(item).is_public) return { do: 'reveal', item: item.id };
+    if (!isAnnounced(item)) return { do: 'reveal', item: item.id };
   }
   if (!is_shown) return show(item);
   // The sample does not stop at each project or reason, so that it stays short.
@@ -102,14 +103,14 @@ function createDay(state, passed) {
     if (!isWaitingForOptions(item)) return true;
     const source = sourceOf(state, item);
     if (!source || path.includes(item)) return false;
-    return source.status === 'closed' ? isToCarry(state, source) : canBeHeld(source, [...path, item]);
+    return pendingSource(state, item) ? canBeHeld(source, [...path, item]) : isToCarry(state, source);
   }
 
   /** The step that brings a vote closer to having options. @param {Item} item @returns {Step | null} */
   function supply(item) {
     const source = sourceOf(state, item);
     if (!source || !canBeHeld(item)) return null;
-    if (source.status !== 'closed') return isWaitingForOptions(source) ? supply(source) : show(source, 'source');
+    if (pendingSource(state, item)) return isWaitingForOptions(source) ? supply(source) : show(source, 'source');
     const runoff = dueRunoff(state, source);
     return runoff ? show(runoff, 'source') : { do: 'carry', item: source.id };
   }
@@ -143,7 +144,7 @@ function createDay(state, passed) {
     if (item.runoff_of) {
       const source = sourceOf(state, item);
       if (!source) return null;
-      if (source.status !== 'closed') return show(source, 'source');
+      if (pendingSource(state, item)) return show(source, 'source');
       return tiedIn(state, source).length > 0 || isBefore(item, reached) ? followUp(source) : show(source, 'settled');
     }
     const runoff = dueRunoff(state, item);
@@ -166,8 +167,7 @@ function createDay(state, passed) {
     if (item.replaced_by || isPassedBy(state, item) || lacksOptions(item)) return false;
     if (item.runoff_of) return isRunoffDue(state, item);
     if (!isWaitingForOptions(item)) return true;
-    const source = sourceOf(state, item);
-    return canBeHeld(item) && (source?.status === 'closed' || !isBefore(item, source));
+    return canBeHeld(item) && !isBefore(item, pendingSource(state, item));
   }
 
   /**
@@ -181,8 +181,8 @@ function createDay(state, passed) {
     const votes = ahead.filter(({ kind }) => kind === 'vote'),
       begun = votes.filter(({ status }) => status !== 'waiting').pop();
     return (
-      votes.find(({ status }) => status === 'open') ??
-      votes.find((vote) => vote.status === 'waiting' && !isBefore(vote, begun)) ??
+      openVotes(state).find((vote) => votes.includes(vote)) ??
+      votes.find((vote) => !begun || isBefore(begun, vote)) ??
       ahead[ahead.length - 1]
     );
   }
@@ -195,7 +195,7 @@ function createDay(state, passed) {
 
   /** The day does not end while a vote is open. @param {Item} item @returns {Step | null} */
   function onward(item) {
-    const left_open = items.find((other) => other.status === 'open' && other !== item),
+    const left_open = openVotes(state).find((other) => other !== item),
       back = returnTarget(item),
       target = back ?? following(item) ?? left_open;
     if (!target) return null;
@@ -205,8 +205,8 @@ function createDay(state, passed) {
 
   /** Where working groups wrote projects, the day ends with the plan. @param {Item} item @returns {Step | null} */
   function leave(item) {
-    const has_plan = !state.workshop?.review_of && items.some((each) => isByTables(each) && each.status === 'closed');
-    return onward(item) ?? (has_plan && state.stage.view !== 'plan' ? { do: 'plan', item: item.id } : null);
+    const is_plan_due = trackableItem(state) && state.stage.view !== 'plan';
+    return onward(item) ?? (is_plan_due ? { do: 'plan', item: item.id } : null);
   }
 
   return { begin, followUp, onward, leave, isDetour };
@@ -220,8 +220,6 @@ export function itemsBeforeQuickQuestion(state, ui, current) {
   const item = state.items[state.stage.reached ?? ''] ?? current;
   if (!item) return [];
   const is_finished =
-    item.kind === 'vote'
-      ? item.status === 'closed' && describeRound(item).is_public && !createDay(state, ui.passed).followUp(item)
-      : state.stage.item !== null;
+    item.kind === 'vote' ? isAnnounced(item) && !createDay(state, ui.passed).followUp(item) : state.stage.item !== null;
   return state.order.slice(0, state.order.indexOf(item.id) + (is_finished ? 1 : 0));
 }

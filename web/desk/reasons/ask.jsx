@@ -1,6 +1,6 @@
 // The ways in which the facilitator asks for reasons: a dialog for any vote, and an offer under a result.
 
-import { describeRound } from '../../shared/current_round.js';
+import { isAnnounced } from '../../shared/announced.js';
 import { useState } from 'preact/hooks';
 import { randomId } from '../../shared/random_id.js';
 import { Banner } from '../components/banner.jsx';
@@ -21,7 +21,8 @@ import { isPassedBy, optionalRequest, reasonsDefinition } from './request.js';
  */
 async function askForReasons(desk, vote, limits) {
   const languages = desk.state.workshop?.languages ?? [],
-    planned = vote.status === 'closed' ? optionalRequest(desk.state, vote) : undefined,
+    follows_vote = vote.status === 'closed',
+    planned = follows_vote ? optionalRequest(desk.state, vote) : undefined,
     id = planned?.id ?? `reasons-${randomId().slice(0, 8)}`,
     definition = reasonsDefinition({ vote: vote.id, ...limits }, languages),
     what = withWordLanguages(
@@ -29,7 +30,7 @@ async function askForReasons(desk, vote, limits) {
       languages,
     );
   await askOrThrow(desk, planned ? { do: 'replace', item: id, what } : { do: 'add', after: vote.id, what });
-  if (vote.status !== 'closed') await askOrThrow(desk, { do: 'move', item: vote.id, after: id });
+  if (!follows_vote) await askOrThrow(desk, { do: 'move', item: vote.id, after: id });
   await desk.commands.open(desk.state.items[id]);
 }
 
@@ -89,8 +90,7 @@ export function ReasonsOffer({ item }) {
     { t, i18n, state, ui } = desk,
     key = `${outcomeKey(item)}/reasons`;
   const [is_busy, setBusy] = useState(false);
-  if (item.status !== 'closed' || ui.hidden || ui.passed.includes(key) || isSurvey(state) || isCarrying(state, ui))
-    return null;
+  if (ui.hidden || ui.passed.includes(key) || isSurvey(state) || isCarrying(state, ui)) return null;
   const close = closeResult(state, item),
     dismiss = {
       act: 'reasons-dismiss',
@@ -100,7 +100,7 @@ export function ReasonsOffer({ item }) {
   if (!close) {
     const ask = { act: 'reasons-optional', label: t('reasons_ask'), run: () => desk.dialogs.reasons(item) };
     const request = optionalRequest(state, item);
-    return describeRound(item).is_public && request && isPassedBy(state, request) ? (
+    return isAnnounced(item) && request && isPassedBy(state, request) ? (
       <Banner data-part="reasons-offer" text={t('reasons_offer')} list={[ask, dismiss]} />
     ) : null;
   }

@@ -1,5 +1,6 @@
 // An item's title, state and rules.
 
+import { isAnnounced } from '../../shared/announced.js';
 import { describeRound } from '../../shared/current_round.js';
 import { batchSizeOf } from '../../shared/batches.js';
 import { isByTables } from '../../shared/projects.js';
@@ -23,7 +24,7 @@ export function ItemHeading({ item, round }) {
   const title = <UserText as="h2" class="question" text={item.title} />;
   if (item.kind !== 'vote') return <div class="now-head stack gap-1">{title}</div>;
   const { status, is_public: is_seen } = describeRound(item, round),
-    left = item.status === 'open' && item.ends !== undefined && !isSurvey(state) ? item.ends - clock() : null,
+    left = item.ends !== undefined && !isSurvey(state) ? item.ends - clock() : null,
     display = status === 'open' && is_seen && displayOf({ ...item, results: 'live' }, state.workshop),
     seen =
       display === 'batches'
@@ -31,10 +32,10 @@ export function ItemHeading({ item, round }) {
         : display === 'at_close'
           ? 'results_at_close'
           : verbOf(item, is_seen ? 'results_seen' : 'results_unseen');
-  const is_public = item.secrecy === 'named' || isByTables(item) || (status === 'closed' && is_seen),
+  const is_public = item.secrecy === 'named' || isByTables(item) || isAnnounced(item, round),
     rare = is_public || warningFor(state, item, false)?.kind === 'live_weight' ? [] : rareWeights(state, item),
     groups = joinFacts(...rare.map(({ name }) => i18n.pick(name).text));
-  const too_few = status !== 'waiting' && tooFewAnswersText(i18n, state, item, tallyOf(state, item.id, round));
+  const too_few = tooFewAnswersText(i18n, state, item, tallyOf(state, item.id, round));
   return (
     <div class="now-head stack gap-1">
       {title}

@@ -1,8 +1,9 @@
 // The results that were revealed earlier: their list, and each one again. The URL's fragment says which, so that the browser's Back
 // button and a reload work.
 
+import { isAnnounced } from '../../shared/announced.js';
 import { el, keyed, setShown, setText, setWords } from '../../shared/dom.js';
-import { currentRound, describeRound } from '../../shared/current_round.js';
+import { currentRound } from '../../shared/current_round.js';
 import { buttonElement } from '../dock.js';
 import { tablet } from '../identity.js';
 import { createResultsView } from './view.js';
@@ -74,7 +75,7 @@ function createEarlierResult(context, id) {
     /** @param {import('../../shared/store.js').State} state @param {unknown} _ @param {{now: number, local: number}} clock */
     update(state, _, clock) {
       const item = state.items[id],
-        is_shown = item?.status === 'closed' && describeRound(item).is_public;
+        is_shown = !!item && isAnnounced(item);
       setText(back, i18n.t('history_all'));
       setText(note, i18n.t(item || !session.asks ? 'history_hidden' : 'late'));
       setShown(note, !is_shown);
