@@ -115,8 +115,7 @@ inEachEngine(
       await desk.page.press('Escape');
       const [said] = await textsOf(stage.page, '.turnout-channels');
       assert.match(said, /5.*12/u);
-      assert.deepEqual(await textsOf(desk.page, '[data-tab="side-agenda"] :is(.big-number, [data-part="channels"])'), [
-        '17',
+      assert.deepEqual(await textsOf(desk.page, '[data-part="turnout"][data-voted="17"] [data-part="channels"]'), [
         said,
       ]);
       await desk.click(`[data-field="hands-${two}"]`); // Space goes on from a field for hands too

@@ -169,7 +169,7 @@ inEachEngine('the desk', (place) => {
     const counts = (n) =>
       desk.sees(
         `the desk counts ${n}`,
-        (wanted) => document.querySelector('[data-part="turnout"] .big-number').textContent === String(wanted),
+        (wanted) => document.querySelector('[data-part="turnout"]').dataset.voted === String(wanted),
         n,
       );
     const before = await places();
@@ -200,7 +200,7 @@ inEachEngine('the desk', (place) => {
     await touch('pointerdown');
     second.cast('one', { choice: 'export' });
     await stage.showsCounts({ lab: 1, design: 0, training: 0, export: 1 });
-    assert.equal(await desk.page.eval(() => document.querySelector('.big-number').textContent), '1');
+    assert.equal(await desk.page.eval(() => document.querySelector('[data-part="turnout"]').dataset.voted), '1');
     await touch('pointerup');
     await counts(2);
   });

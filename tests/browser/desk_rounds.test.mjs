@@ -92,18 +92,10 @@ inEachEngine('the desk', (place) => {
     await voter.cast('one', { choice: 'a' });
     await stage.showsCounts({ a: 1, b: 0 });
     assert.doesNotMatch(await stage.page.eval(() => document.querySelector('#scene').textContent), /[%٪]/);
-    await desk.sees('the ballot', () => /[1١]/.test(document.querySelector('.big-number').textContent));
-    await desk.sees('the total of the list', () =>
-      /[2٢]/.test(document.querySelector('[data-part="checked-in"]')?.textContent),
-    );
+    await desk.sees('one of two', () => /[1١]\D+[2٢]/.test(document.querySelector('.people-line').textContent));
     await desk.presses('close');
-    await desk.sees('that the console asks first', () => !!document.querySelector('[data-act="cancel-close"]'));
-    await desk.presses('close');
-    await desk.sees('two choices that look alike', () => {
-      const [counted, listed] = ['counted', 'listed'].map((by) => document.querySelector(`[data-act="close-${by}"]`));
-      return !!counted && counted.className === listed.className;
-    });
-    await desk.click('[data-act="close-listed"]');
+    assert.equal(await desk.valueIn('[data-field="present"]'), '2');
+    await desk.click('[data-act="close-counted"]');
     await desk.seesStatus('closed');
     assert.equal(Number((await running.results()).items[0].rounds[0].result.decision.of), 2);
     await desk.sees('the quoted winner', () => /[«“].?Roads, lights/.test(document.body.textContent));

@@ -141,7 +141,7 @@ inEachEngine(
       const happened = new Set(recount(log).entries.map(({ type }) => type));
       assert.deepEqual(
         acts.filter((act) => !happened.has(act)),
-        ['cards', 'reissue', 'revoke', 'card_mode'], // these need voting cards: check_cards and plan/paper_ballots
+        ['cards', 'reissue', 'revoke', 'card_mode', 'check_in'], // need voting cards: check_cards and tests/plan
         'each act of the log is tried here',
       );
       const whole = [...plan.items, { id: 'swot' }, { id: 'tied' }, { id: 'size' }].map(({ id }) => [id, true]);

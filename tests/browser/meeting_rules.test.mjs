@@ -5,7 +5,11 @@ import { test } from 'node:test';
 
 import { replay } from '../../web/recount/replay.js';
 import { agendaOf, poll } from '../support/agenda.mjs';
+import { connect } from '../support/client.mjs';
+import { call } from '../support/http.mjs';
+import { firstWorkshop } from '../support/server.mjs';
 import { until } from '../support/until.mjs';
+import { cardCodes } from './room/audience.mjs';
 import { entersMode, saves } from './room/editor.mjs';
 import { Desk, Stage } from './room/people.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
@@ -33,13 +37,13 @@ inEachEngine('the rules of a meeting', (place) => {
     await desk.setsLanguage('en');
     await entersMode(desk, 'prepare');
     await desk.click(act('meeting-rules'));
-    await desk.picks(field('meeting-quorum'), '1/2');
+    await desk.picks(field('meeting-quorum'), '>1/2');
     await desk.click(act('save-meeting'));
     await seesIn(desk, 'dialog', 'A quorum needs it');
     await desk.fills(field('meeting-members'), '١٢');
     await desk.picks(field('meeting-secrecy'), 'secret');
     await desk.click(act('save-meeting'));
-    await seesIn(desk, '[data-part="meeting-rules"]', 'Secret vote · Quorum: 6 of 12');
+    await seesIn(desk, '[data-part="meeting-rules"]', 'Secret vote · Quorum: 7 of 12');
 
     for (const name of ['add', 'add-motion']) await desk.click(act(name));
     await desk.fills(field('question'), 'Amend the statutes');
@@ -53,10 +57,75 @@ inEachEngine('the rules of a meeting', (place) => {
     await desk.click(act('follow-meeting'));
     await saves(desk);
     const agenda = await agendaNow(running);
-    assert.deepEqual([agenda.meeting, ...agenda.items.map(({ secrecy }) => secrecy)], [meeting, undefined, undefined]);
+    assert.deepEqual(
+      [agenda.meeting, ...agenda.items.map(({ secrecy }) => secrecy)],
+      [{ ...meeting, quorum_rule: 'more_than' }, undefined, undefined],
+    );
     assert.deepEqual(agenda.items[1].params, {
       ...{ majority: '2/3', majority_rule: 'at_least', majority_of: 'members', eligible: 'cards', group_weights: {} },
     });
+  });
+
+  test('an election with three seats takes three choices', async (t) => {
+    const options = [...'abcde'].map((id) => ({ id, text: id })),
+      running = await server(t, agendaOf([poll('board', { role: 'election', options })])),
+      desk = await Desk.open(await place.context(t), running);
+    await entersMode(desk, 'prepare');
+    await desk.fills(field('seats'), '3');
+    assert.equal(await desk.page.eval(() => document.activeElement.dataset.field), 'seats');
+    await saves(desk);
+    const [{ method, params }] = (await agendaNow(running)).items;
+    assert.deepEqual([method, params.seats, params.max], ['approval', 3, 3]);
+  });
+
+  test('take a head count in one press, and ask for the number that decides', async (t) => {
+    const params = { majority: '2/3', majority_rule: 'at_least', majority_of: 'present' },
+      running = await server(t, agendaOf([poll('v', { role: 'motion', in_favour: 'a', params })])),
+      desk = await Desk.open(await place.context(t), running),
+      room = await voters(t, running, Array(4).fill(undefined));
+    await desk.setsLanguage('en');
+    await desk.opens('v');
+    room.slice(0, 3).forEach((voter, at) => voter.cast('v', { choice: at < 2 ? 'a' : 'b' }));
+    await seesIn(desk, '.people-line', 'Voted: 3 of 4 who joined');
+    await (await facilitator(t, running)).act('countdown', { item: 'v', seconds: 600, then: 'close' });
+    await until('the timer only warns', async () => /"then":"warn"/.test(await running.read('log.jsonl')));
+
+    await desk.click(act('head-count'));
+    await desk.page.typeAtCursor('٢');
+    await desk.page.press('Enter');
+    await seesIn(desk, '[data-part="hint"]', 'more than the 2 counted as present');
+    await desk.presses('close');
+    assert.equal(await desk.valueIn(field('present')), '');
+    await desk.page.press('Enter');
+    await seesIn(desk, 'dialog', 'cannot be lower than the ballots (3)');
+    await desk.fills(field('present'), '5');
+    await seesIn(desk, 'dialog', 'Votes needed: 4');
+    await desk.page.press('Enter');
+    await desk.seesStatus('closed');
+    await seesIn(desk, '.people-line', 'Voted: 3 of 5 present');
+    const { is, of } = (await running.results()).items[0].rounds[0].result.decision;
+    assert.deepEqual([is, Number(of)], ['rejected', 5]);
+  });
+
+  test('ask before closing without a proxy who is on the list', async (t) => {
+    const running = await server(
+      t,
+      agendaOf([poll('v', { role: 'motion', in_favour: 'a' })], { settings: { admission: 'cards' } }),
+    );
+    await (await facilitator(t, running)).act('cards', { count: 2 });
+    const rows = [{ card: 2, name: 'Sample member', proxy: 'Sample proxy' }];
+    await call(firstWorkshop(running.ready), 'roster', { edition: 0, rows });
+    const desk = await Desk.open(await place.context(t), running),
+      voter = await connect(running, { card: (await cardCodes(running))[0] });
+    t.after(() => voter.close());
+    await desk.setsLanguage('en');
+    await desk.opens('v');
+    await voter.cast('v', { choice: 'a' });
+    await seesIn(desk, '.people-line', 'Voted: 1 of 1 present');
+    await desk.presses('close');
+    await seesIn(desk, 'dialog', 'Proxy cards not used yet: 1');
+    await desk.click(act('unused-proxies-sure'));
+    await desk.seesStatus('closed');
   });
 
   test('show the quorum, lead a tied election to its runoff, and apply to a quick motion', async (t) => {
@@ -71,7 +140,7 @@ inEachEngine('the rules of a meeting', (place) => {
     await chair.act('show', { item: 'board' });
     await seesIn(desk, '[data-part="quorum"]', /6 of 12.*too few/);
     const room = await voters(t, running, Array(6).fill(undefined));
-    await seesIn(desk, '[data-part="quorum"]', 'enough');
+    await seesIn(desk, '[data-part="quorum"]', /6 of 12 members$/);
     await chair.act('open', { item: 'board' });
     await seesIn(stage, '[data-fact="quorum-needed"]', '6 of 12');
     room.forEach((voter, at) => voter.cast('board', { choice: board.options[at % 2].id }));
@@ -87,7 +156,7 @@ inEachEngine('the rules of a meeting', (place) => {
     for (const name of ['quick-question', 'method-motion']) await desk.click(act(name));
     await desk.fills(`dialog ${field('question')}`, 'Adjourn');
     await desk.click(act('save-open'));
-    await seesIn(desk, '[data-part="quorum"]', 'Ballots still needed: 6');
+    await seesIn(desk, '[data-part="quorum"]', '6 of 12 members · not reached yet');
     await seesIn(desk, '[data-part="unfilled-seats"]', 'Unfilled seats: 1');
     assert.deepEqual(
       [...replay(await running.read('log.jsonl')).items.values()].map(({ secrecy }) => secrecy),

@@ -40,7 +40,7 @@ inEachEngine(
       const desk = await Desk.open(context, running);
       await sees(desk, '[data-paper="phones-lost"]');
       assert.match(
-        await desk.sees('the turnout', () => document.querySelector('[data-part="turnout"] .big')?.textContent),
+        await desk.sees('the turnout', () => document.querySelector('[data-part="turnout"] .people-line')?.textContent),
         /1\D+4/,
       );
       await desk.click('[data-paper="phones-lost"] button');

@@ -13,9 +13,9 @@ import { isCards } from '../shared/stacks.js';
  * The quorum of a vote that has not closed; empty if it has none.
  * @param {import('../shared/i18n.js').I18n} i18n @param {Scene} scene
  */
-export function pendingQuorumText(i18n, { status, tally }) {
+export function pendingQuorumText(i18n, { is_final, tally }) {
   const { quorum, quorum_met, members = 0 } = tally?.attendance ?? {};
-  if (!quorum || status === 'closed') return '';
+  if (!quorum || is_final) return '';
   return i18n.t(quorum_met ? 'quorum_met' : 'quorum_of', { needed: quorum, of: members });
 }
 
@@ -41,9 +41,9 @@ export function factsOf(i18n, { view, item, tally }) {
 }
 
 /** Whether somebody who joined now could take part in what is on screen, or follow it. @param {Scene} scene @param {import('../shared/store.js').State} state */
-export function showsJoinDetails({ view, status, qr, item }, { join, stage, room }) {
+export function showsJoinDetails({ view, is_final, qr, item }, { join, stage, room }) {
   if (join === null || stage.corner === false || room.locked || qr || isPaperOnly(item)) return false;
-  return status !== 'closed' && !['join', 'deck', 'poster', 'plan', 'groups'].includes(view);
+  return !is_final && !['join', 'deck', 'poster', 'plan', 'groups'].includes(view);
 }
 
 /** Phones show no option numbers, but a room that uses paper ballots or shows of hands needs them. @param {Scene} scene @param {import('../shared/store.js').State} state */

@@ -331,7 +331,7 @@ std::optional<refusal> check_close(const workshop& state, const act& command, co
     const std::uint64_t fewest = std::max<std::uint64_t>(round.ballots_told(), 1),
                         most = std::max(fewest, round.box->entitled().eligible.value_or(head_count_max));
     if (*command.present >= fewest && *command.present <= most) return std::nullopt;
-    return refusal{reason::bad_act, "present-out-of-range", {}};
+    return refuse_command("present-out-of-range", "present must be from the ballots up to the eligible voters");
 }
 
 }  // namespace

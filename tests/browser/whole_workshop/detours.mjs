@@ -62,22 +62,27 @@ export async function holdResults(workshop, id) {
   model.held_back = id;
 }
 
-/** Someone is ticked as present without using a card, so the console asks how many are present. @param {Workshop} workshop @param {NextKey} key @param {string} id */
+/** Someone is ticked as present without using a card, and the chair confirms the number present. @param {Workshop} workshop @param {NextKey} key @param {string} id */
 export async function closeWithListedCount(workshop, key, id) {
   const { desk, screens, faults, crowd } = workshop,
     { edition, rows } = JSON.parse(await workshop.get('roster'));
   rows.at(-1).present = true;
   await call(workshop.created, 'roster', { edition, rows });
-  if ((await key.press()).is_armed) await key.press();
+  await desk.click('[data-act="head-count"]');
+  await screens.look('the head count');
+  await desk.click('dialog [data-act="cancel"]');
+  await desk.page.eval(() => document.activeElement.blur());
+  await key.press();
   await desk.sees(
     'the console asks how many are present',
     () => !!document.querySelector('[data-dialog="those-present"][open]'),
   );
   await screens.look('how many are present');
-  await savesDialog(desk, 'close-listed');
+  await savesDialog(desk, 'close-counted');
   await desk.seesStatus('closed');
   // The crowd, the phone and the person who was ticked.
-  faults.compare('detours', `those present at ${id}`, (await workshop.state()).head_count, crowd.length + 2);
+  const { attendance } = (await workshop.running.results()).items.find((item) => item.id === id).rounds.at(-1);
+  faults.compare('detours', `those present at ${id}`, attendance.of, crowd.length + 2);
   await desk.page.eval(() => document.activeElement.blur());
 }
 

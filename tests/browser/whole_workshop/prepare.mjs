@@ -44,8 +44,11 @@ const EDITED_TITLE = 'عنوان صُحح في البروفة';
 /** Where a meeting without a number of members has values that follow from its cards. */
 function pathsThatCountCards({ agenda, state }) {
   if (!agenda.meeting?.quorum || agenda.meeting.members) return [];
-  const votes = state.items.flatMap((_, at) => [`state.items.${at}.params.quorum`, `state.items.${at}.quorums`]);
-  return ['agenda.meeting.quorum', 'state.meeting.quorum', ...votes];
+  const votes = state.items.flatMap((_, at) =>
+    ['params.quorum', 'params.quorum_rule', 'quorums'].map((name) => `state.items.${at}.${name}`),
+  );
+  const meetings = ['agenda', 'state'].flatMap((part) => [`${part}.meeting.quorum`, `${part}.meeting.quorum_rule`]);
+  return [...meetings, ...votes];
 }
 
 async function createWorkshop(workshop, page) {

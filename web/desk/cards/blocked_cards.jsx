@@ -3,17 +3,15 @@
 import { Button } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { confirmDialog } from '../components/dialog.jsx';
-import { annulRound } from '../present/annul_round.js';
+import { stockReason } from '../present/annul_round.js';
+import { repeatCommand } from '../present/vote_again.js';
 import { askOrThrow } from '../state/ask.js';
 
 /** Trying again after a failure continues, and never annuls a later round. @param {Desk} desk @param {Item} vote */
-async function repeatRound(desk, { id, round }) {
-  const now = () => desk.state.items[id];
-  if (now().round === round) {
-    await annulRound(desk, now(), 'repeated_for_card');
-    await askOrThrow(desk, { do: 'round', item: id });
-  }
-  if (now().status === 'waiting') await desk.commands.open(now());
+async function repeatRound(desk, vote) {
+  if (desk.state.items[vote.id].round === vote.round)
+    await askOrThrow(desk, repeatCommand(vote, stockReason(desk, 'repeated_for_card')));
+  await desk.commands.open(desk.state.items[vote.id]);
 }
 
 /** @param {{vote: Item, text: string}} props */

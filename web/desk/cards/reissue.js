@@ -1,8 +1,9 @@
 // Reissuing claimed cards: what to warn of, and doing it for a whole room.
 
+import { openVotes } from '../../shared/store.js';
+
 /** A survey has no later round, so a reissued card misses all of it. @param {Desk['state']} state */
-export const isSurveyRunning = ({ workshop, items }) =>
-  workshop?.self_paced === true && Object.values(items).some(({ status }) => status === 'open');
+export const isSurveyRunning = (state) => state.workshop?.self_paced === true && openVotes(state).length > 0;
 
 /**
  * A refused card does not stop the others. Repeating it after a failure reissues only those that are still claimed.

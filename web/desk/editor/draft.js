@@ -10,5 +10,5 @@ export const BATCH_SIZES = { least: 2, most: 1000 };
 
 /** Once voting on it was open, a vote keeps its secrecy. @param {Item | null} item */
 export function isSecrecyLocked(item) {
-  return item !== null && (item.settled === true || item.status !== 'waiting' || item.round > 1);
+  return item?.settled === true;
 }

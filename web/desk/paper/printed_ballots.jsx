@@ -1,6 +1,7 @@
 // Lays out paper ballots so that they fit both A4 and Letter.
 
 import { render } from 'preact';
+import { hasBegun } from '../../shared/current_round.js';
 import { inDigits } from '../../shared/numbers.js';
 import { loadPrintFonts, printPages } from '../components/printout.jsx';
 import { stockMessage } from '../editor/stock_texts.js';
@@ -52,9 +53,8 @@ function sheetOf(state, item, { text, number, say }) {
 }
 
 /** A vote may have some options already, and get the room's later. @param {Item} item */
-export const awaitsOptions = ({ options = [], carries, status, round }) =>
-  options.length === 0 ||
-  (carries !== undefined && status === 'waiting' && round === 1 && !options.some(({ from }) => from));
+export const awaitsOptions = (item) =>
+  !item.options?.length || (item.carries !== undefined && !hasBegun(item) && !item.options.some(({ from }) => from));
 
 /** @param {{sheet: Sheet, heading: string, rows: number, wording: Wording}} props */
 function Ballot({ sheet: { id, title, note, rule, options, boxes, groups }, heading, rows, wording }) {

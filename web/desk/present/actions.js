@@ -16,6 +16,7 @@ import { tiedIn } from '../ideas/runoff.js';
 import { sourceOf } from '../ideas/source_changes.js';
 import { opensOnPaper } from '../paper/rounds.js';
 import { paperStep } from '../paper/steps.js';
+import { isLocked } from '../prepare/undo.js';
 import { hasProgress } from '../projects/progress.js';
 import { takesReasons } from '../reasons/request.js';
 import { sampleStep } from '../sample/steps.js';
@@ -26,7 +27,7 @@ import { isCollecting } from '../state/collecting.js';
 import { missingWords } from '../state/turnout.js';
 import { collectsIdeas, hasBoard } from '../board/rules.js';
 import { closingWarning } from '../state/closing.js';
-import { canReopen, hasBallots, isArmed, isCarrying, isWritten, roundOf, takesHands } from '../state/ui.js';
+import { canReopen, isArmed, isCarrying, isWritten, roundOf, takesHands } from '../state/ui.js';
 import { verbOf } from '../state/verbs.js';
 import { hasTooFewToClose, hasTooFewToOpen } from '../state/warnings.js';
 import { stepPastPoll, upcomingStep } from './next_step.js';
@@ -282,10 +283,9 @@ export function roundActs(desk, item, round) {
     return { act, icon, run, label: i18n.t(`act_${act}`, { n: round }), detail: i18n.t(`act_${act}_is`) };
   }
   /** @type {ButtonProps} */
-  const change =
-    item.status === 'open' || hasBallots(desk.state, item)
-      ? explained('amend', 'list', () => dialogs.amend(item))
-      : { act: 'edit', label: i18n.t('act_edit'), icon: 'pencil', run: () => dialogs.edit(item) };
+  const change = isLocked(desk.state, item)
+    ? explained('amend', 'list', () => dialogs.amend(item))
+    : { act: 'edit', label: i18n.t('act_edit'), icon: 'pencil', run: () => dialogs.edit(item) };
   if (!record || record.status === 'waiting') return [change];
   /** @type {ButtonProps[]} */
   const acts = [];

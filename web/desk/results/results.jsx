@@ -1,6 +1,7 @@
 // The Results mode: the files to take away, and each vote's result.
 
 import { DownloadList } from '../../records/download_list.jsx';
+import { hasBegun } from '../../shared/current_round.js';
 import { nearby } from '../../shared/page_keys.js';
 import { isByTables } from '../../shared/projects.js';
 import { asksForReasons } from '../../shared/reasons.js';
@@ -24,22 +25,19 @@ import { VoteResult } from './vote_result.jsx';
 /** The console draws every other result itself, but lists a word cloud or a matrix only as text. */
 const PROJECTED_FORMS = ['words', 'matrix'];
 
-/** @param {Item} item */
-const hasResult = ({ kind, status, round }) => kind === 'vote' && (status !== 'waiting' || round > 1);
-
 export function Results() {
   const desk = useDesk(),
     { t, state, ui } = desk,
     current = currentItem(state, ui),
     item =
-      current && hasResult(current) ? current : itemsInOrder(state).find((one) => hasResult(one) && !one.replaced_by);
+      current && hasBegun(current) ? current : itemsInOrder(state).find((one) => hasBegun(one) && !one.replaced_by);
   const round = item ? viewedRound(item, ui) : 1,
     by_group = ui.cut === 'groups' && !!item?.options?.length && !!tallyOf(state, item.id, round)?.groups?.length,
     shown = { item: /** @type {Item} */ (item), round, by_group },
     has_chart = !!item && !ui.hidden && !isCards(item) && !isByTables(item) && !asksForReasons(item);
   return (
     <main class="results">
-      <AgendaList only={hasResult} current={item} />
+      <AgendaList only={hasBegun} current={item} />
       <section
         class="results-main now-body stack gap-2"
         aria-label={t('mode_results')}

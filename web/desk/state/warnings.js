@@ -19,9 +19,8 @@ const limitOf = (state) => state.workshop?.group_limit ?? 1;
 const isTooFew = (state, item, count) =>
   item?.secrecy === 'secret' && !item.params?.reasons && limitOf(state) > 1 && count < limitOf(state);
 
-/** Whether a secret vote would be withheld even if everybody who has joined took part. @param {State} state @param {Item | undefined} item */
-export const hasTooFewToOpen = (state, item) =>
-  isTooFew(state, item, Math.max(state.room.voters, state.room.people ?? 0));
+/** Whether a secret vote would be withheld even if everybody in the room took part. @param {State} state @param {Item | undefined} item */
+export const hasTooFewToOpen = (state, item) => isTooFew(state, item, state.room.attendance?.of ?? Infinity);
 
 /** Whether a secret vote would be withheld if it closed now. @param {State} state @param {Item} item */
 export const hasTooFewToClose = (state, item) => isTooFew(state, item, tallyOf(state, item.id)?.ballots ?? 0);

@@ -20,7 +20,7 @@ export const surveyQuestions = (state) => itemsInOrder(state).filter(({ kind }) 
 
 /** @param {State} state @returns {number | null} when the last open question closes by itself */
 export function deadlineOf(state) {
-  const ends = surveyQuestions(state).flatMap((item) => (item.status === 'open' ? (item.ends ?? []) : []));
+  const ends = surveyQuestions(state).flatMap((item) => item.ends ?? []);
   return ends.length > 0 ? Math.max(...ends) : null;
 }
 

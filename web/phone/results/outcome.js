@@ -89,9 +89,9 @@ export function createResults(context) {
     update(state, plan, round, mine, has_receipt = false) {
       const item = asItStands(plan, round),
         received = tallyOf(state, item.id, round),
-        final = round < item.round || item.status === 'closed',
+        { is_final: final, is_public } = describeRound(item, round),
         tally = received && !final && isBatched(state, item) ? withoutEmptyResult(received) : received;
-      const result = describeRound(item, round).is_public ? tally?.result : undefined;
+      const result = is_public ? tally?.result : undefined;
       notices.update(item, round);
       const decided = hasVerdict(item, tally) && result?.decision && !result.sheets ? tally : null; // among ideas and projects nothing is decided
       decision.update(item, decided && withShortVerdict(decided));

@@ -97,13 +97,12 @@ function closedText(i18n, { state, scene }, item) {
 /** @param {ViewProps} props */
 export function BallotView(props) {
   const { i18n } = useProjector();
-  const { item, tally, status } = props.scene;
+  const { item, tally, is_final } = props.scene;
   if (!item) return null;
   const pending = !item.rounds?.[item.round - 1]?.paper && pendingText(i18n, props.state, item, tally),
-    standing =
-      status === 'closed'
-        ? closedText(i18n, props, item)
-        : [...ruleParts(i18n, item), pending].filter(Boolean).join(' · ');
+    standing = is_final
+      ? closedText(i18n, props, item)
+      : [...ruleParts(i18n, item), pending].filter(Boolean).join(' · ');
   return (
     <Voting {...props} standing={standing}>
       {!!item.options?.length && !isNumberQuestion(item) && (
@@ -143,9 +142,9 @@ export function EnvelopesView(props) {
   const { scene, state } = props,
     { room } = state,
     { voted = 0, of = voted } = scene.tally?.attendance ?? {},
-    options = scene.status !== 'closed' && isPaperOnly(scene.item) ? scene.item?.reasons : undefined;
+    options = !scene.is_final && isPaperOnly(scene.item) ? scene.item?.reasons : undefined;
   let standing = '';
-  if (scene.status === 'closed')
+  if (scene.is_final)
     standing = i18n.t(staysHidden(state, scene.item, scene.tally) ? 'stays_hidden' : 'envelopes_wait');
   else if (voted > 0 && room.item === scene.item?.id && room.last !== undefined)
     standing = lastText(i18n, now() - room.last);
@@ -154,7 +153,7 @@ export function EnvelopesView(props) {
       {options?.length ? (
         <Options options={options} numbered={false} />
       ) : (
-        <Envelopes count={voted} expected={scene.status === 'closed' ? voted : of} />
+        <Envelopes count={voted} expected={scene.is_final ? voted : of} />
       )}
     </Voting>
   );

@@ -30,10 +30,10 @@ function baseOf(i18n, { form }) {
 /** @param {import('../context.js').ViewProps} props */
 export function GroupsView({ scene, state, since }) {
   const { i18n } = useProjector();
-  const { tally, status } = scene;
+  const { tally, is_final } = scene;
   if (!scene.item || !tally?.result) return null;
   const item = ratedBy(scene.item, tally.result),
-    { order, adopted } = tell({ item, tally, final: status === 'closed' }, i18n, isSorted(state.stage, scene));
+    { order, adopted } = tell({ item, tally, final: is_final }, i18n, isSorted(state.stage, scene));
   const nameOf = (/** @type {string} */ id) =>
     Object.keys(SPECIAL_GROUPS).includes(id)
       ? { text: i18n.t(SPECIAL_GROUPS[id]), lang: i18n.lang, dir: i18n.dir }

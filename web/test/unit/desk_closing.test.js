@@ -11,39 +11,29 @@ import { nextStep, stateOf } from './next_step/states.js';
 const STAGE = { view: 'item', item: 'v' };
 const vote = (more) => ({ id: 'v', kind: 'vote', status: 'open', round: 1, revealed: true, batch: 1, ...more });
 
-function asks(item, { here, earlier = [], cut_off, ...tally }) {
-  const rounds = earlier.map((tablet) => ({ status: 'closed', channels: { tablet } })),
-    room = { item: 'v', voters: 20, here, cut_off };
+function asks(item, { cut_off, ...attendance }) {
+  const tallies = { 'v/1': { ballots: attendance.voted, attendance } };
   return asksBeforeClosing(
-    stateOf([vote({ id: 'before', status: 'closed', rounds }), item], STAGE, {
-      room,
-      tallies: { 'v/1': tally },
-      workshop: { group_limit: 5 },
-    }),
+    stateOf([item], STAGE, { room: { item: 'v', cut_off }, tallies, workshop: { group_limit: 5 } }),
     item,
   );
 }
 
-test('a decision asks before closing only while a vote is missing, and a poll never does', () => {
-  for (const [turnout, expected] of [
-    [{ ballots: 7, here: 7 }, false],
-    [{ ballots: 6, here: 7 }, true],
-    [{ ballots: 0, here: 0 }, true],
-    [{ ballots: 7, here: 7, cut_off: { '': 1 } }, true],
-    [{ ballots: 7, here: 7, earlier: [4, 0] }, true],
-    [{ ballots: 10, here: 10, earlier: [4], channels: { tablet: 3 } }, true],
-    [{ ballots: 11, here: 11, earlier: [4, 4], channels: { tablet: 4 } }, false],
-  ]) {
-    assert.equal(asks(vote({ decides: true }), turnout), expected, JSON.stringify(turnout));
-    assert.equal(asks(vote(), turnout), false);
-  }
+test('a decision asks before closing only while a vote is missing, and a poll only while papers are due', () => {
+  for (const [attendance, ...expected] of [
+    [{ voted: 7, complete: true }, false, false],
+    [{ voted: 6 }, true, false],
+    [{ voted: 7, complete: true, cut_off: { '': 1 } }, true, false],
+    [{ voted: 7, awaits_papers: true }, true, true],
+  ])
+    assert.deepEqual([asks(vote({ decides: true }), attendance), asks(vote(), attendance)], expected);
 });
 
 test('a secret poll cannot be reopened, so it asks if a vote is missing or its result would be withheld', () => {
   const secret = vote({ secrecy: 'secret' });
-  assert.equal(asks(secret, { ballots: 6, here: 7 }), true);
-  assert.equal(asks(secret, { ballots: 4, here: 4 }), true);
-  assert.equal(asks(secret, { ballots: 7, here: 7 }), false);
+  assert.equal(asks(secret, { voted: 6 }), true);
+  assert.equal(asks(secret, { voted: 4, complete: true }), true);
+  assert.equal(asks(secret, { voted: 7, complete: true }), false);
 });
 
 test('the next step moves past a live poll, unless closing has more to show', () => {
@@ -102,49 +92,11 @@ test('after a look back, the next item is the one that the day had reached', () 
 });
 
 test('closing without a quorum warns, even if everyone present has voted', () => {
-  const item = vote({ decides: true, params: { eligible: 40, quorum: '1/2' } });
+  const item = vote({ decides: true }),
+    tallies = { 'v/1': { attendance: { voted: 19, quorum_met: false } } };
   assert.deepEqual(
-    [19, 20].map((ballots) => asks(item, { ballots, here: ballots })),
+    [false, true].map((quorum_met) => asks(item, { voted: 19, complete: true, quorum_met })),
     [true, false],
   );
-  assert.equal(closingWarning({ t: String }, stateOf([item], STAGE), item), 'close_no_quorum');
-});
-
-test('named and ranked votes wait for the holders of paper cards', () => {
-  for (const more of [{ secrecy: 'named', form: { ballot: 'choice' } }, { form: { ballot: 'ranking' } }])
-    for (const tablet of [0, 2, 3]) {
-      const item = vote({ decides: true, ...more }),
-        room = { item: 'v', voters: 7, connected: 7, here: 7 + tablet, cards: { valid: 20, on_paper: 3, present: 10 } },
-        tallies = { 'v/1': { ballots: 7 + tablet, channels: { tablet } } };
-      assert.equal(
-        asksBeforeClosing(stateOf([item], STAGE, { room, tallies, workshop: { admission: 'cards' } }), item),
-        tablet < 3,
-      );
-    }
-});
-
-test('a decision waits for everyone who is checked in, or for the head count', () => {
-  const item = vote({ decides: true }),
-    i18n = { t: (key, values) => values?.n ?? key };
-  for (const [present, checked_in, expected, head_count, here = 25] of [
-    [25, { listed: 30 }, [true, '5']],
-    [27, { listed: 25 }, [true, '2']],
-    [25, { listed: 25 }, [false, 'all_connected_voted']],
-    [26, { listed: 26, too_late: ['v'] }, [true, 'cards_blocked']],
-    [28, { listed: 28, too_late: ['v'] }, [true, 'cards_blocked · 3']],
-    [26, { listed: 26, too_late: ['other'] }, [true, '1']],
-    [25, { listed: 25, too_late: ['v'] }, [false, 'all_connected_voted']],
-    [25, { listed: 25, proxies: 1 }, [true, 'proxies_waiting']],
-    [30, { listed: 30 }, [false, 'head_count_voted'], 25],
-    [30, { listed: 30 }, [true, '2'], 27],
-    [30, { listed: 30 }, [true, 'beyond_head_count'], 25, 27],
-  ]) {
-    const room = { item: 'v', voters: present, connected: 25, here, checked_in, cards: { valid: 40, present } },
-      state = stateOf([item], STAGE, {
-        room,
-        tallies: { 'v/1': { ballots: 25 } },
-        workshop: { admission: 'cards', head_count },
-      });
-    assert.deepEqual([asksBeforeClosing(state, item), closingWarning(i18n, state, item)], expected);
-  }
+  assert.equal(closingWarning({ t: String }, stateOf([item], STAGE, { tallies }), item), 'close_no_quorum');
 });

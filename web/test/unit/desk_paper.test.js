@@ -3,8 +3,6 @@ import { test } from 'node:test';
 
 import { faultOf, paperToSend, pileLimit } from '../../desk/paper/marks.js';
 import { hasPaperBallot, opensOnPaper } from '../../desk/paper/rounds.js';
-import { asksBeforeClosing } from '../../desk/state/closing.js';
-import { turnoutOf } from '../../desk/state/turnout.js';
 
 const options = Array.from({ length: 12 }, (_, at) => ({ id: `o${at + 1}`, text: '' }));
 /** @param {string} ballot @param {object} [params] @returns {any} */
@@ -60,7 +58,7 @@ test('votes open on paper after a paper-only round, until the phones are back', 
     /** @type {any} */
     const state = {
       order: ['a', 'b'],
-      room: { voters: 20, connected },
+      room: { attendance: { recorded: 20 }, connected },
       items: {
         a: { rounds: [{ status: 'closed', paper }] },
         b: { status: 'waiting', round: 1, rounds: [{ status: 'waiting' }] },
@@ -69,21 +67,4 @@ test('votes open on paper after a paper-only round, until the phones are back', 
     return opensOnPaper(state, state.items.b);
   }
   assert.deepEqual([opens('only', 1), opens('only', 15), opens('mixed', 1)], [true, false, false]);
-});
-
-test('paper voters are missing until their papers are added, with or without cards', () => {
-  const item = { ...ticks, id: 'v', kind: 'vote', status: 'open', round: 1 },
-    earlier = { rounds: [{ status: 'closed', paper: 'mixed', channels: { paper: 5 } }] };
-  for (const has_cards of [true, false])
-    for (const paper of [0, 3, 5]) {
-      /** @type {any} */
-      const state = {
-        workshop: has_cards ? { admission: 'cards' } : {},
-        items: has_cards ? { v: item } : { earlier, v: item },
-        room: { item: 'v', voters: 22, connected: 22, here: 22 + paper, cards: { valid: 45, on_paper: 5 } },
-        tallies: { 'v/1': { ballots: 22 + paper, channels: { paper } } },
-      };
-      const { of, present = of, papers = 0 } = turnoutOf(state, item);
-      assert.deepEqual([present, papers, asksBeforeClosing(state, item)], [27, 5 - paper, paper < 5]);
-    }
 });

@@ -13,11 +13,8 @@ const KEYS = /** @type {const} */ ([
   'open_again',
   'results_seen',
   'results_unseen',
-  'voted_here',
-  'voted_of',
   'all_voted',
   'not_yet',
-  'have_voted',
 ]);
 const item = (/** @type {string} */ ballot) => /** @type {any} */ ({ form: { ballot } });
 

@@ -1,44 +1,22 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { missingWords, turnoutOf } from '../../desk/state/turnout.js';
 import { earlierEntry, rememberName } from '../../phone/tablet/corrections.js';
 import { channelWords } from '../../shared/channels.js';
 import { ruleParts } from '../../shared/rules.js';
-import { presentInGroup } from '../../shared/outage.js';
 import { openStorage } from '../../shared/storage.js';
 import { empty } from '../../shared/store.js';
 import { paperInstructions } from '../../stage/paper_instructions.js';
 import { sceneOf } from '../../stage/scene.js';
-import { shownTurnout } from '../../stage/turnout.js';
 
 /** @param {object} [item] @returns {any} */
-const stateWith = (item, connected = 0) => ({
+const stateWith = (item) => ({
   ...empty,
   workshop: { groups: [{ id: 'g' }] },
-  room: { item: 'v', connected, here: 12, voted: 12, voters: 24 },
   items: { v: { id: 'v', kind: 'vote', status: 'open', round: 1, ...item } },
   order: ['v'],
   stage: { view: 'item', item: 'v' },
   tallies: { 'v/1': { ballots: 12 } },
-});
-
-test('console, group bars and projector agree on who is present', () => {
-  for (const [connected, ...expected] of [
-    [0, 24, 24, 10],
-    [12, 12, 12, 5],
-  ]) {
-    const state = stateWith({}, connected),
-      { v } = state.items;
-    assert.deepEqual(
-      [
-        turnoutOf(state, v).of,
-        shownTurnout(sceneOf(state), state).voters,
-        presentInGroup(state, v, { voters: 10, here: 5 }),
-      ],
-      expected,
-    );
-  }
 });
 
 test('the projector says what to write on paper', () => {
@@ -72,10 +50,9 @@ test('the tablet finds a name again in its round, unless its token has another b
   assert.equal(found('أمين الصندوق'), undefined);
 });
 
-test('typed papers are papers, absent members are not everyone, and no more options can win than exist', () => {
+test('typed papers are papers, and no more options can win than exist', () => {
   const i18n = { t: (key, { n = '' } = {}) => `${key}${n}` },
     vote = { method: 'approval', form: { ballot: 'approval' }, params: { max: 2, seats: 5 }, options: ['a', 'b', 'c'] };
   assert.equal(channelWords(i18n, { tablet: 2, paper: 1 }, { paper: 'only' }), 'channel_paper3');
-  assert.equal(missingWords(i18n, vote, { voted: 5, of: 10, present: 5 }), 'all_connected_voted');
   assert.equal(ruleParts(i18n, vote).at(-1), 'rule_seats3');
 });

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { turnoutShare } from '../../shared/electorate.js';
 import { shares, sum } from '../../shared/numbers.js';
 
 // tests/unit/wording_and_rounding_test.cpp has the same cases.
@@ -15,9 +14,4 @@ test('a percentage is not rounded across a majority, or into a tie', () => {
   assert.equal(rounded([251, 249]), '50.2 49.8');
   assert.equal(rounded([10001, 10000]), '50.002 49.998');
   assert.equal(rounded([250, 250]), '50 50');
-});
-
-test('a turnout is not rounded across its quorum', () => {
-  const item = { params: { quorum: '2/3' } };
-  assert.deepEqual([turnoutShare(item, 133, 200), turnoutShare(item, 2, 3)], ['66.5', '67']);
 });

@@ -9,7 +9,7 @@ import { MAJORITIES, QUORUMS } from '../../desk/editor/catalogue.js';
 import { made } from '../../recount/commands.js';
 import { decisionOf } from '../../recount/decision.js';
 import { countRound } from '../../recount/round.js';
-import { peopleNeeded } from '../../shared/electorate.js';
+import { peopleNeeded } from '../../desk/meeting/rules.js';
 
 const [majorities, quorums] = [MAJORITIES, QUORUMS].map((list) => list.filter(Boolean));
 const rooms = Array.from({ length: 60 }, (_, at) =>

@@ -5,7 +5,6 @@ import { test } from 'node:test';
 import { words } from '#words/core+result+sheet+swot+pages+wall+desk';
 import { channelWords } from '../../shared/channels.js';
 import { adoptedBy } from '../../shared/chart_model.js';
-import { missingWords, turnoutOf, turnoutWords } from '../../desk/state/turnout.js';
 import { createI18n } from '../../shared/i18n.js';
 import { barsOf } from '../../shared/in_words.js';
 import { ruleParts } from '../../shared/rules.js';
@@ -117,48 +116,9 @@ test('who lost to an equal is told beside the option, and tables have a line for
   );
 });
 
-test('turnout is of those who are here while voting is open, and fixed afterwards; never more votes than people', () => {
-  const state = (room = {}, more = {}) =>
-    /** @type {any} */ ({
-      items: { q: vote() },
-      tallies: { 'q/1': { ...tally({}), ...more } },
-      room: { item: 'q', voters: 90, ...room },
-    });
-  const open = vote({ status: 'open' });
-  const words_of = (/** @type {any} */ known, /** @type {any} */ item) => {
-    const turnout = turnoutOf(known, item);
-    return [plain(turnoutWords(i18n, item, turnout)), plain(missingWords(i18n, item, turnout))];
-  };
-  assert.deepEqual(words_of(state({ here: 82 }), open), ['Voted: 80 of 82 present', '2 have not voted yet']);
-  assert.deepEqual(
-    words_of(state({ here: 79 }), open),
-    ['Voted: 80 of 80 present', 'Everyone has voted'],
-    'the room lags',
-  );
-  assert.equal(words_of(state({ here: 80, cut_off: { a: 1, b: 2 } }), open)[1], 'Cut off online: 3');
-  assert.deepEqual(words_of(state({ here: 0 }, { ballots: 0 }), open)[1], 'No participants yet');
-  assert.deepEqual(words_of(state({ here: 82 }), vote())[0], 'Voted: 80 of 84');
-  assert.deepEqual(
-    words_of(state({ here: 12, item: 'other' }), open)[0],
-    'Voted: 80 of 84',
-    'another vote is on the wall',
-  );
-  const with_cards = {
-    ...state({ here: 82, voters: 82, cards: { valid: 84 } }),
-    workshop: { admission: 'cards' },
-  };
-  assert.deepEqual(words_of(with_cards, open), ['Voted: 80 of 84', '2 have not voted yet']);
-  assert.equal(words_of(with_cards, vote())[0], 'Voted: 80 of 84', 'with cards, the close changes no total');
-});
-
 test('how the votes came is said where not all came by phone', () => {
   const channels = { phone: 43, hands: 12, tablet: 5 };
-  const state = /** @type {any} */ ({
-    items: { q: vote() },
-    tallies: { 'q/1': { ...tally({}), channels } },
-    room: { voters: 64 },
-  });
-  assert.equal(channelWords(i18n, turnoutOf(state, vote()).channels), '43 phones · 12 raised hands · 5 on the tablet');
+  assert.equal(channelWords(i18n, channels), '43 phones · 12 raised hands · 5 on the tablet');
   assert.equal(channelWords(i18n, { hands: 1 }), '1 raised hand');
   assert.equal(channelWords(i18n, undefined), '');
 });

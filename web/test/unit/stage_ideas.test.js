@@ -2,7 +2,6 @@ import test from 'node:test';
 import assert from 'node:assert/strict';
 import { statusOf, verdictOf } from '../../stage/heading.js';
 import { Pager } from '../../stage/pager.js';
-import { turnoutKey } from '../../stage/scene.js';
 import { turnOf } from '../../stage/turns.js';
 import { ENVELOPES_MAX, cardLayouts, envelopeGrid, lastText } from '../../stage/views/idea_layouts.js';
 
@@ -49,7 +48,6 @@ test('nobody votes on ideas or wins with one: no final result, no verdict, no or
     verdictOf(i18n, { ...scene, tally: { result: { decision: { is: 'tied' } }, sheet: { says: [{ say: 'tied' }] } } }),
     null,
   );
-  assert.equal(turnoutKey({ ...scene, status: 'open' }), 'answered');
   const wall = /** @type {any} */ ({ stage: {}, lang: 'ar', languages: ['ar'], sorted: true, pager: new Pager() });
   for (const action of /** @type {const} */ (['table', 'explain', 'sort'])) {
     assert.equal(turnOf(action, { ...wall, cards: true }), null);

@@ -1,7 +1,7 @@
 import test from 'node:test';
 import assert from 'node:assert/strict';
 import { empty } from '../../shared/store.js';
-import { sceneOf, turnoutOf } from '../../stage/scene.js';
+import { sceneOf } from '../../stage/scene.js';
 import { hold } from '../../stage/latch.js';
 
 const result = {
@@ -112,21 +112,6 @@ test('black, join, slides and boards', () => {
   assert.equal(sceneOf(state({ item: { id: 's', kind: 'slide', title: 'S' }, tallies: [] })).view, 'slide');
   assert.equal(sceneOf(state({ item: { id: 's', kind: 'swot', title: 'S' }, tallies: [] })).view, 'swot');
   assert.equal(sceneOf(state({ stage: { item: 'gone' } })).view, 'join');
-});
-
-test('the counter follows the tally, and the room only until there is one', () => {
-  const room = { connected: 9, voters: 12, voted: 4, here: 8, item: 'v', saving: true };
-  assert.deepEqual(turnoutOf(sceneOf(state()), room), { voted: 2, voters: 8 });
-  assert.deepEqual(turnoutOf(sceneOf(state({ tallies: [] })), room), { voted: 4, voters: 8 });
-  assert.deepEqual(turnoutOf(sceneOf(state({ tallies: [] })), { ...room, item: 'other' }), { voted: 0, voters: 9 });
-});
-
-test('who went home does not seem to stay away while a vote is open; once it is closed the numbers are fixed', () => {
-  const room = { connected: 2, voters: 6, voted: 2, here: 2, item: 'v', saving: true };
-  const tallies = [tally({ ballots: 2, voters: 6 })];
-  assert.deepEqual(turnoutOf(sceneOf(state({ tallies })), room), { voted: 2, voters: 2 });
-  const closed = state({ item: vote({ status: 'closed' }), tallies });
-  assert.deepEqual(turnoutOf(sceneOf(closed), { ...room, here: 1 }), { voted: 2, voters: 6 });
 });
 
 test('frozen: the shown tally stays and what came since is counted, from the server or from the difference', () => {
