@@ -94,7 +94,7 @@ test('the number present must fit the ballots and the members, and the minutes g
     /Round 1 of 2: Rejected.*6 in favour, 3 against\. It needed 8 of the 11 present.*Ballots: 9 of 11/,
   );
   assert.match(minutes, /Ballots: 9 of 10 \(out of those present\)/);
-  assert.match(minutes, /11 people took part/);
+  assert.match(minutes, /Participants: 11 \(counted by the organisers\)/);
   await assertRecountAgrees(room.server);
 });
 

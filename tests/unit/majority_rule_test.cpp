@@ -88,14 +88,17 @@ TEST_CASE("every offered majority gives the verdict of integer arithmetic") {
 
 TEST_CASE("every offered quorum gives the verdict of integer arithmetic") {
     std::string wrong;
-    for (const char* text : {"1/4", "1/3", "1/2", "2/3", "3/4"}) {
-        const item motion = motion_under({{"quorum", text}});
+    for (const char* text : {"1/4", "1/3", "1/2", ">1/2", "2/3", ">2/3", "3/4"}) {
+        const offered_share quorum{text};
+        const bool may_equal = !quorum.text.starts_with('>');
+        const item motion =
+            motion_under({{"quorum", quorum.fraction()}, {"quorum_rule", may_equal ? "at_least" : "more_than"}});
         for (std::uint64_t ballots = 1; ballots <= 60; ++ballots) {
             const vote_round held = assembly_round(motion, {ballots - ballots / 3, 0, ballots / 3, 0, 0});
             const round_result counted{held.box->cast(), held.box->count(), {}, {}, {}};
             for (std::uint64_t members = ballots; members <= 60; ++members) {
                 held.box->set_eligible(members);
-                const bool is_met = ballots >= offered_share{text}.least_of(members, true);
+                const bool is_met = ballots >= quorum.least_of(members, may_equal);
                 if (verdict_on(motion, held, counted).is !=
                     (is_met ? verdict::kind::adopted : verdict::kind::no_quorum))
                     wrong = std::string(text) + ": " + std::to_string(ballots) + " of " + std::to_string(members);

@@ -5,7 +5,7 @@ import { el, keyed, setAttr, setShown, setText, setVar, setWords } from './dom.j
 import { sampleSizeOf } from './histogram.js';
 import { arePlaces } from './outcome.js';
 import { cellText } from './sheet.js';
-import { outOfText } from './turnout_text.js';
+import { outOfText } from './out_of_text.js';
 
 /** @typedef {import('./i18n.js').I18n} I18n */
 /** @typedef {import('./wire.js').GroupTally} GroupTally */

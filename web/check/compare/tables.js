@@ -2,7 +2,7 @@
 
 import { costText, dateText } from '../../shared/answers.js';
 import { el } from '../../shared/dom.js';
-import { outOfText } from '../../shared/turnout_text.js';
+import { outOfText } from '../../shared/out_of_text.js';
 import { inDigits, toNumber } from '../../shared/numbers.js';
 import { methodName } from '../../shared/rules.js';
 import { dayOf, hasSeveralWordings, readDifferently, statusName, themeName } from './csv.js';

@@ -32,7 +32,11 @@ export function describePeople({ i18n, state, ui }, vote) {
     { quorum = 0, quorum_met, needed, exceeded } = attendance;
   if (status === 'waiting') {
     const is_short = in_room !== undefined && in_room < quorum;
-    return { ...room, quorum: quorumOf(i18n, attendance, is_short && t('quorum_too_few'), is_short), is_final: false };
+    return {
+      ...room,
+      quorum: quorumOf(i18n, attendance, is_short && t('quorum_needs_more'), is_short),
+      is_final: false,
+    };
   }
   const line = joinFacts(turnoutWords(i18n, vote, attendance), needed && t('votes_needed', { count: needed }));
   if (status === 'closed') {

@@ -5,7 +5,7 @@ import { groupName } from '../../shared/group_table.js';
 import { isByTables } from '../../shared/projects.js';
 import { secrecyOf } from '../../shared/secrecy.js';
 import { tallyOf } from '../../shared/store.js';
-import { outOfText } from '../../shared/turnout_text.js';
+import { outOfText } from '../../shared/out_of_text.js';
 import { BlockedCards } from '../cards/blocked_cards.jsx';
 import { useDesk } from '../components/context.js';
 import { joinFacts } from '../components/format.js';

@@ -1,7 +1,7 @@
 // The same vote as each stakeholder group saw it.
 
 import { sampleSizeOf } from '../../shared/histogram.js';
-import { outOfText } from '../../shared/turnout_text.js';
+import { outOfText } from '../../shared/out_of_text.js';
 import { ChartArea } from '../charts/chart.jsx';
 import { EVERYONE, columnsOf, ratedBy } from '../charts/group_cells.js';
 import { HeatMap } from '../charts/heat_map.jsx';

@@ -13,7 +13,7 @@ const withheld = { ballots: 1, result: { decision: { is: 'withheld' } } };
 const stateOf = (items, { voters = 1, tally, groups = [], group_limit = 5, view = 'item' } = {}) => ({
   stage: { view },
   workshop: { groups, group_limit },
-  room: { voters, groups },
+  room: { voters, groups, attendance: { of: voters } },
   items: Object.fromEntries(items.map((item) => [item.id, item])),
   order: items.map(({ id }) => id),
   tallies: tally ? { 'v/1': tally } : {},

@@ -6,6 +6,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 
 import { MAJORITIES, QUORUMS } from '../../desk/editor/catalogue.js';
+import { quorumRules } from '../../desk/editor/quorum_choice.js';
 import { made } from '../../recount/commands.js';
 import { decisionOf } from '../../recount/decision.js';
 import { countRound } from '../../recount/round.js';
@@ -62,13 +63,13 @@ for (const majority_of of ['cast', 'present', 'members'])
 
 test('quorums', () => {
   for (const quorum of quorums) {
-    const item = motion({ quorum });
+    const item = motion(quorumRules(quorum));
     for (const [members, ballots] of rooms.filter(([, part]) => part > 0)) {
       const blank = Math.floor(ballots / 3),
         { is } = decide(item, ballots - blank, 0, blank, 0, members - ballots);
       assert.equal(
         is,
-        ballots >= least(quorum, members, true) ? 'adopted' : 'no-quorum',
+        ballots >= least(quorum.replace('>', ''), members, !quorum.startsWith('>')) ? 'adopted' : 'no-quorum',
         `${quorum}: ${ballots} of ${members}`,
       );
     }

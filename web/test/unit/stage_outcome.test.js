@@ -262,18 +262,22 @@ test('a few short options get columns, and a chart that cannot show the result g
 });
 
 test('the status line mentions a quorum, abstentions and invalid votes only where there are some', () => {
-  const keys = (params, turnout) =>
-    factsOf(
-      i18n,
-      scene({ item: item({ params }), tally: tally({}, { turnout: { quorum_met: true, ...turnout } }) }),
-    ).flatMap(({ key, hidden }) => (hidden ? [] : key));
+  const keys = (attendance, turnout) =>
+    factsOf(i18n, scene({ item: item(), tally: { ...tally({}, { turnout }), attendance } })).flatMap(
+      ({ key, hidden }) => (hidden ? [] : key),
+    );
   assert.deepEqual(keys({}, { empty: 0, invalid: 0 }), []);
-  assert.deepEqual(keys({ quorum: '1/2' }, { empty: 2, invalid: 1 }), ['quorum', 'abstained', 'invalid']);
+  assert.deepEqual(keys({ quorum_met: true }, { empty: 3, spoiled: 1, invalid: 1 }), [
+    'quorum',
+    'abstained',
+    'spoiled',
+    'invalid',
+  ]);
 });
 
 test('joining details are shown until the vote closes, unless joining is locked', () => {
   const shown = (status, room = {}) =>
-    showsJoinDetails(scene({ view: 'results', status }), { join: {}, stage: {}, room });
+    showsJoinDetails(scene({ view: 'results', status, is_final: status === 'closed' }), { join: {}, stage: {}, room });
   assert.deepEqual(
     [shown('waiting'), shown('open'), shown('closed'), shown('open', { locked: true })],
     [true, true, false, false],

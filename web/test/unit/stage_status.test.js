@@ -7,7 +7,12 @@ import { createLanguageChoice } from '../../stage/language.js';
 
 const i18n = { t: (key, args = {}) => [key, ...Object.values(args)].join(' ') };
 const live = { id: 'vote', status: 'open', revealed: true, round: 1 };
-const stateOf = (here, more) => ({ workshop: { group_limit: 5 }, stage: {}, room: { item: 'vote', here }, ...more });
+const stateOf = (of, more) => ({
+  workshop: { group_limit: 5 },
+  stage: {},
+  room: { item: 'vote', turnout: { of } },
+  ...more,
+});
 const tallyOf = (shown, ballots, more) => ({
   round: 1,
   entry: 40,
@@ -21,7 +26,7 @@ const pending = (tally, item = live, groups = []) =>
 test('the first batch waits only for votes that somebody can cast', () => {
   assert.equal(pending({ ballots: 3, needs: 7 }), 'needs_first 7');
   assert.equal(pending({ ballots: 3, needs: 8 }), 'results_at_close');
-  assert.equal(pending({ ballots: 3, needs: 7 }, { ...live, params: { eligible: 9 } }), 'results_at_close');
+  assert.equal(pending({ ballots: 3, needs: 7, attendance: { of: 9 } }), 'results_at_close');
   assert.equal(pending(tallyOf(2, 2)), '');
   assert.equal(pending({ ballots: 3, needs: 7 }, { ...live, revealed: false }), '');
 });
