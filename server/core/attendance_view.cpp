@@ -35,7 +35,7 @@ nlohmann::json attendance_view(const disclosure::visible_round& round, std::uint
     const round_attendance attendance = round.attendance();
     nlohmann::json view = turnout_view(attendance);
     if (attendance.of.source != attendance_source::working_groups) view["voted"] = ballots;
-    if (is_participant(round.reader())) return view;
+    if (is_participant(round.reader())) return view;  // phones show nothing else
     if (attendance.of.total > attendance.voted) view["missing"] = attendance.of.total - attendance.voted;
     if (attendance.exceeded) view["exceeded"] = *attendance.exceeded;
     if (attendance.members) view["members"] = *attendance.members;
