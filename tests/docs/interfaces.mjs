@@ -74,7 +74,7 @@ export const serverMessages = () =>
   );
 
 /** Only the server writes these; they are log entries but not commands. */
-const SERVER_ONLY = ['refused', 'format', 'ask', 'upvote'];
+const SERVER_ONLY = ['refused', 'format', 'ask', 'upvote', 'check_in'];
 
 export const commands = () =>
   find(read('server/record/state/deeds.cpp'), /^ +\{"(\w+)", "/gm).filter((name) => !SERVER_ONLY.includes(name));

@@ -8,6 +8,7 @@
 #include "server/export/docx/document.hpp"
 #include "server/export/html/report.hpp"
 #include "server/export/pptx/presentation.hpp"
+#include "server/record/state/check_in.hpp"
 #include "server/room/room.hpp"
 #include "tests/counting/random_ballots.hpp"
 
@@ -144,6 +145,8 @@ public:
         if (hall_.state().last() % 16 == 1) sort_ideas();
         if (hall_.state().has_cards()) command({{"do", "card_mode"}, {"card", 1}, {"mode", "paper"}});
         if (hall_.state().last() % 16 == 2) enter_papers();
+        if (hall_.state().last() % 4 == 3) vote_again();
+        if (hall_.state().has_cards()) check_in();
         for (int i = 0; i < 4; ++i) settle();
         for (const auto& [id, who] : asked_) must(!here_.contains(who), "a message got no answer");
         take_home();
@@ -280,6 +283,23 @@ private:
             command(std::move(asked));
         }
         command({{"do", "close"}, {"item", "box"}});
+    }
+
+    void vote_again() {
+        command({{"do", "open"}, {"item", "one"}});
+        command({{"do", "close"}, {"item", "one"}, {"present", extras_.below(20)}});
+        json asked{{"do", "void"}, {"item", "one"}, {"text", "T"}, {"then", "repeat"}};
+        if (extras_.one_in(2)) asked.update({{"then", "replace"}, {"what", some_vote(extras_, "again")}});
+        command(std::move(asked));
+    }
+
+    // The server sends this command itself, when the participant list is saved.
+    void check_in() {
+        auto ticks = check_in_command(hall_.state().cards(), {2, 5});
+        if (!ticks) return;
+        ticks->id = new_id();
+        hall_.run_command({1, 1}, *std::move(ticks), core::language{}, now_);
+        settle();
     }
 
     // Random steps would hardly ever collect enough answers. It comes last, so that stored inputs keep their meaning.
