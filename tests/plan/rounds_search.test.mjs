@@ -49,11 +49,16 @@ async function visit(ready, scenario, from, move_name, known) {
   const session = await openSession(ready, scenario.agenda, from.steps),
     acting = consoleOf(session.desk, session.send);
   try {
-    await session.desk.reload();
-    if (move_name) await movesOf(acting, scenario).get(move_name)(acting, session);
+    await session.consoleState();
+    if (move_name) {
+      const move = movesOf(acting, scenario).get(move_name),
+        refusals = session.refusals.join('; ') || 'none';
+      assert.ok(move, `${from.path.join(', ')}: a replay does not offer ${move_name} (refusals: ${refusals})`);
+      await move(acting, session);
+    }
     await acting.idle();
     const { steps } = session,
-      state = await session.desk.reload(),
+      state = await session.consoleState(),
       desk = consoleOf({ state }),
       { differs, stage, phone } = await differsFromFreshPages(session),
       node = { path: [...from.path, move_name ?? 'show'], steps, state },

@@ -7,12 +7,20 @@ import { empty, reduce } from '../../../web/shared/store.js';
 import { wordsOf } from '../../../web/words/books.js';
 import { Connection } from '../../support/client.mjs';
 import { call, create } from '../../support/http.mjs';
+import { until } from '../../support/until.mjs';
 
 globalThis.document ??= { documentElement: {} }; // the translator sets the page's language
 export const i18n = createI18n(wordsOf('core+result+sheet+notices+notice_details+pictures+wall+stage+verbs+desk'));
 i18n.setLang('en');
 
 const PHONE = { role: 'voter', compact: true, history: true };
+
+/** On a busy machine the server counts in the background, and a welcome can have tallies from before a ballot or a close. */
+const hasCurrentTallies = ({ items, tallies }) =>
+  Object.values(tallies).every(({ item, round, ballots, result, sheet }) => {
+    const record = items[item].rounds[round - 1];
+    return !result || (ballots === record.ballots && !!sheet?.says === (record.status === 'closed'));
+  });
 
 class Page {
   static async open(workshop, hello) {
@@ -47,6 +55,11 @@ export async function openSession(ready, agenda, steps) {
       done = reply.type === 'receipt';
     (done ? session.steps : session.refusals).push(done ? step : `${message.do ?? 'a ballot'}: ${reply.text}`);
     return { done };
+  };
+  /** The state of a console that is opened now, once the server has finished counting. */
+  session.consoleState = async () => {
+    await desk.reload();
+    return until('the tallies are current', () => hasCurrentTallies(desk.state) && desk.state);
   };
   /** The states of a projector and of the observed phone that are opened now. */
   session.freshStates = () =>
