@@ -9,7 +9,7 @@ import { itemsInOrder, tallyOf } from '../../web/shared/store.js';
 import { Server } from '../support/server.mjs';
 import { until } from '../support/until.mjs';
 import { movesOf } from './rounds/moves.mjs';
-import { documentRules, screenRules, screensOf } from './rounds/rules.mjs';
+import { documentRules, moveRules, screenRules, screensOf } from './rounds/rules.mjs';
 import { SCENARIOS } from './rounds/scenarios.mjs';
 import { consoleOf, openSession } from './rounds/session.mjs';
 
@@ -67,12 +67,8 @@ async function visit(ready, scenario, from, move_name, known) {
         ...session.refusals.map((refusal) => `the console offers nothing that is refused (${refusal})`),
         ...(differs ? ['a page that stayed open equals a fresh one'] : []),
         ...screenRules({ desk, stage, phone, steps }),
+        ...(move_name ? moveRules({ move: move_name, before: from.state, after: state, stage }) : []),
       ];
-    const before = from.state?.items[state.stage.item];
-    if (['reveal', 'hide'].includes(move_name) && before) {
-      const has_figures = !!tallyOf(stage, before.id, before.current)?.result;
-      if (has_figures !== (move_name === 'reveal')) broken.push('Reveal and Hide act on the current round');
-    }
     const is_new = !known.has(key);
     known.add(key);
     // While a secret round is open, downloads show the workshop as it was before that round.

@@ -61,6 +61,8 @@ function* roundMoves(desk, item) {
     if (reason !== undefined) yield [`restore-${round}`, sending({ do: 'restore', ...about })];
     if (acts.includes('show-round') && desk.state.stage.round !== round)
       yield [`show-round-${round}`, (live) => live.commands.show(item, 'item', round)];
+    if (item.status === 'open' && status === 'closed' && desk.state.stage.round !== round)
+      yield [`released-show-round-${round}`, sending({ do: 'show', ...about })];
     if (status === 'closed' && totals && !official && reason === undefined)
       yield [`released-stands-${round}`, sending({ do: 'stands', ...about })];
   }

@@ -10,7 +10,7 @@ import { replay } from '../../../web/recount/replay.js';
 import { noticesOf } from '../../../web/shared/notices.js';
 import { verdictText } from '../../../web/shared/sheet.js';
 import { tallyOf } from '../../../web/shared/store.js';
-import { statusOf, verdictOf } from '../../../web/stage/heading.js';
+import { openRoundText, statusOf, verdictOf } from '../../../web/stage/heading.js';
 import { sceneOf } from '../../../web/stage/scene.js';
 import { readCsv } from '../../browser/room/recount.mjs';
 import { named } from '../../browser/room/taken_home.mjs';
@@ -49,7 +49,7 @@ export function screensOf(stage, phone) {
       ...{ item: scene.item.id, round: scene.round, status: statusOf(i18n, scene).text },
       ...{ has_figures: scene.view !== 'hidden', verdict: verdictOf(i18n, scene)?.text ?? '' },
       ...{ promises: scene.view === 'hidden' && scene.awaits_reveal, notices: notices(scene.item, scene.round) },
-      ...{ ballots: scene.tally?.ballots ?? 0, compared: scene.before?.round },
+      ...{ ballots: scene.tally?.ballots ?? 0, compared: scene.before?.round, open_round: openRoundText(i18n, scene) },
     },
     phone: {
       ...{ item: view.item?.id, round: view.round, name: view.name, has_figures: !!on_phone?.result },
@@ -87,6 +87,7 @@ export function* screenRules({ desk, stage, phone: phone_state, steps }) {
   }
   if (projector.round !== official && projector.status === i18n.t('final')) yield 'only the official round is final';
   if (projector.promises && step?.do !== 'reveal') yield 'the projector promises only results that Next reveals';
+  if (projector.promises && projector.round !== official) yield 'the projector promises only the official result';
   if (is_closed && official && !is_public && step?.do !== 'reveal')
     yield 'Next does not skip an unseen official result';
   if (projector.compared) {
@@ -94,7 +95,12 @@ export function* screenRules({ desk, stage, phone: phone_state, steps }) {
     if (before.void !== undefined) yield 'an annulled round is never charted beside another';
     if (vote.secrecy === 'secret' && Math.abs(before.ballots - projector.ballots) === 1)
       yield 'no comparison points to one secret ballot';
+    if (vote.in_favour && before.ballots !== projector.ballots)
+      yield 'rounds of a motion are compared only at equal turnouts';
   }
+  const could_seem_over = projector.round !== current || vote.rounds.at(-2)?.void !== undefined;
+  if (vote.status === 'open' && could_seem_over && projector.open_round !== i18n.t('round_open', { n: current }))
+    yield 'the projector names the open round beside an earlier one, and after an annulment';
   if (projector.round !== current) return;
   if (others(desk, vote).some(({ act }) => act === 'hide') !== projector.has_figures)
     yield 'the console offers Hide exactly when the room sees the result';
@@ -105,6 +111,19 @@ export function* screenRules({ desk, stage, phone: phone_state, steps }) {
     const verdict = verdictText(i18n, vote, tallyOf(state, vote.id, current).sheet);
     if (verdict !== projector.verdict) yield 'the console and the projector give one verdict';
   }
+}
+
+/** @param {{move: string, before: object, after: object, stage: object}} seen the console's states, and a fresh projector's */
+export function* moveRules({ move, before, after, stage }) {
+  const vote = before.items[after.stage.item];
+  if (vote?.kind !== 'vote') return;
+  if (['reveal', 'hide'].includes(move) && !!tallyOf(stage, vote.id, vote.current)?.result !== (move === 'reveal'))
+    yield 'Reveal and Hide act on the current round';
+  if (sceneOf(stage).round === after.items[vote.id].current || move.includes('show-round')) return;
+  if (['open', 'reopen', 'close', 'reveal'].includes(move))
+    yield 'Open, Close and Reveal bring the projector to the current round';
+  else if (before.stage.item !== vote.id || before.stage.round === vote.current)
+    yield 'the projector follows the current round';
 }
 
 /** @param {object} session @param {object} state the console's */

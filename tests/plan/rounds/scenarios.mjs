@@ -3,6 +3,7 @@
 import { agendaOf } from '../../support/agenda.mjs';
 
 const optionsOf = (...texts) => texts.map((text) => ({ id: text.toLowerCase(), text }));
+const against = (ballots) => Array.from({ length: ballots }, () => ({ choice: 'no' }));
 const LAST = { id: 'last', kind: 'slide', title: 'Thank you' };
 
 const agendaWith = (vote, ...later) =>
@@ -35,7 +36,7 @@ export const SCENARIOS = {
     ballots: ({ round }) =>
       round === 1
         ? { vote: [{ choice: 'yes' }] }
-        : { vote: [{ choice: 'no' }], 'vote-with-newcomer': [{ choice: 'no' }, { choice: 'no' }] },
+        : { vote: against(1), 'vote-with-newcomer': against(2), 'vote-with-two-newcomers': against(3) },
   },
   'an election with a tie and a runoff': {
     agenda: agendaWith({
