@@ -1,5 +1,5 @@
 // Searches every sequence of actions on a vote, merging equal states, and checks the screens and documents of each state.
-// SAWT_DEPTH limits the length of a sequence. SAWT_FULL=1 searches until no new state appears.
+// SAWT_DEPTH limits the length of a sequence, unless all its moves are usual ones. SAWT_FULL=1 searches until no new state appears.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -8,7 +8,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { itemsInOrder, tallyOf } from '../../web/shared/store.js';
 import { Server } from '../support/server.mjs';
 import { until } from '../support/until.mjs';
-import { movesOf } from './rounds/moves.mjs';
+import { isUsual, movesOf } from './rounds/moves.mjs';
 import { documentRules, moveRules, screenRules, screensOf } from './rounds/rules.mjs';
 import { SCENARIOS } from './rounds/scenarios.mjs';
 import { consoleOf, openSession } from './rounds/session.mjs';
@@ -104,8 +104,9 @@ for (const [name, scenario] of Object.entries(SCENARIOS))
   test(`no state of ${name} breaks a rule`, async (t) => {
     const known = new Set();
     let jobs = [[{ path: [], steps: [{ type: 'act', do: 'show', item: 'vote' }] }, undefined]],
-      moves = 0;
-    for (let depth = 0; depth <= DEPTH && jobs.length > 0; depth++) {
+      moves = 0,
+      is_complete = true;
+    for (let depth = 0; jobs.length > 0; depth++) {
       const visited = await visitAll(jobs, scenario, known),
         failures = visited.flatMap(({ path, broken }) => broken.map((rule) => `${path.join(', ')}: ${rule}`));
       assert.deepEqual(
@@ -114,7 +115,10 @@ for (const [name, scenario] of Object.entries(SCENARIOS))
         `Broken rules, after the shortest sequences:\n${failures.slice(0, 10).join('\n')}`,
       );
       moves += jobs.length;
-      jobs = visited.flatMap((node) => node.moves.map((move) => [node, move]));
+      const next = visited.flatMap((node) => node.moves.map((move) => [node, move]));
+      // A second secret result and the end of a runoff take nine moves, so the usual course has no limit.
+      jobs = next.filter(([{ path }, move]) => depth < DEPTH || [...path, move].every(isUsual));
+      is_complete &&= jobs.length === next.length;
     }
-    t.diagnostic(`${known.size} states, ${moves} moves, ${jobs.length > 0 ? `up to depth ${DEPTH}` : 'complete'}`);
+    t.diagnostic(`${known.size} states, ${moves} moves, ${is_complete ? 'complete' : `up to depth ${DEPTH}`}`);
   });

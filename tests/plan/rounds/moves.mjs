@@ -16,6 +16,9 @@ const ROUNDS_MAX = 2;
 /** The vote that counts: the first one, or its replacement. */
 export const subjectOf = ({ items }) => items[items.vote.replaced_by ?? 'vote'];
 
+/** Whether a move belongs to a meeting in which nothing goes wrong. */
+export const isUsual = (name) => /^(show|another-round|hold-runoff|return|(open|vote|close|reveal)(-.+)?)$/.test(name);
+
 /** Sends commands in order. */
 const sending =
   (...commands) =>
