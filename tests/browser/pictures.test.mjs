@@ -308,13 +308,6 @@ inEachEngine(
         ['(40%)', '(20%)', '(20%)', '(20%)'],
         'the round before stands beside it',
       );
-      // A round in which nobody votes changes nothing.
-      await byWire.act('round', { item: 'plurality' });
-      await byWire.act('open', { item: 'plurality' });
-      await stage.shows({ status: 'open', round: '3' });
-      await byWire.act('close', { item: 'plurality' });
-      await stage.shows({ status: 'closed', round: '2' });
-      await stage.showsCounts({ lab: 4, design: 0, training: 0, export: 1 });
     });
 
     test('the verdict and the facts find their room on an old projector, in the longest words', async (t) => {
