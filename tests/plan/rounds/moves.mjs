@@ -16,6 +16,9 @@ const ROUNDS_MAX = 2;
 /** The vote that counts: the first one, or its replacement. */
 export const subjectOf = ({ items }) => items[items.vote.replaced_by ?? 'vote'];
 
+/** Whether a move belongs to a meeting in which nothing goes wrong. */
+export const isUsual = (name) => /^(show|another-round|hold-runoff|return|(open|vote|close|reveal)(-.+)?)$/.test(name);
+
 /** Sends commands in order. */
 const sending =
   (...commands) =>
@@ -61,6 +64,8 @@ function* roundMoves(desk, item) {
     if (reason !== undefined) yield [`restore-${round}`, sending({ do: 'restore', ...about })];
     if (acts.includes('show-round') && desk.state.stage.round !== round)
       yield [`show-round-${round}`, (live) => live.commands.show(item, 'item', round)];
+    if (item.status === 'open' && status === 'closed' && desk.state.stage.round !== round)
+      yield [`released-show-round-${round}`, sending({ do: 'show', ...about })];
     if (status === 'closed' && totals && !official && reason === undefined)
       yield [`released-stands-${round}`, sending({ do: 'stands', ...about })];
   }
