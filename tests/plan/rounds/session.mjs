@@ -3,10 +3,9 @@
 import { createCommands } from '../../../web/desk/commands.js';
 import { firstUi } from '../../../web/desk/state/ui.js';
 import { createI18n } from '../../../web/shared/i18n.js';
-import { empty, reduce } from '../../../web/shared/store.js';
 import { wordsOf } from '../../../web/words/books.js';
-import { Connection } from '../../support/client.mjs';
 import { call, create } from '../../support/http.mjs';
+import { Page } from '../../support/page.mjs';
 import { until } from '../../support/until.mjs';
 
 globalThis.document ??= { documentElement: {} }; // the translator sets the page's language
@@ -21,23 +20,6 @@ const hasCurrentTallies = ({ items, tallies }) =>
     const record = items[item].rounds[round - 1];
     return !result || (ballots === record.ballots && !!sheet?.says === (record.status === 'closed'));
   });
-
-class Page {
-  static async open(workshop, hello) {
-    const page = Object.assign(new Page(), { hello, state: empty, connection: await Connection.open(workshop) });
-    page.connection.onMessage = (message) => (page.state = reduce(page.state, message));
-    await page.reload();
-    return page;
-  }
-
-  /** Replaces the state that the messages have built with the one that a fresh page gets. */
-  async reload() {
-    this.connection.send({ type: 'hello', lang: 'en', ...this.hello });
-    const welcome = await this.connection.next(({ type }) => type === 'welcome');
-    if (welcome.you?.token) this.hello = { ...this.hello, token: welcome.you.token };
-    return (this.state = reduce(empty, welcome));
-  }
-}
 
 /** @param {object} ready of a server @param {object} agenda @param {object[]} steps the messages to send first */
 export async function openSession(ready, agenda, steps) {
