@@ -30,8 +30,7 @@ other_channels channels_of_vote(const workshop& state, const item_state& vote) {
 
 std::uint64_t arrivals_since_head_count(const workshop& state) {
     if (count_people(state).source != attendance_source::head_count) return 0;
-    const std::uint64_t known = std::max(state.plan().head_count, state.head_count().recorded),
-                        now = recorded_people(state);
+    const std::uint64_t known = state.head_count().recorded, now = recorded_people(state);
     return now - std::min(now, known);
 }
 
@@ -41,9 +40,9 @@ closing_advice advice_on_closing(const workshop& state, const item_state& vote) 
     closing_advice advice;
     advice.is_complete = attendance.voted > 0 && attendance.voted == attendance.of.total;
     if (is_by_tables(vote.plan) || state.plan().rules.self_paced) return advice;
-    advice.awaits_papers = round.paper != paper_mode::only && expects_papers(state, vote);
     advice.is_complete = advice.is_complete && arrivals_since_head_count(state) == 0;
     if (!advice.is_complete) {
+        advice.awaits_papers = round.paper != paper_mode::only && expects_papers(state, vote);
         advice.in_use = channels_of_vote(state, vote);
         advice.blocked_cards = round.status == item_status::open ? count_blocked_cards(state, round) : 0;
     }

@@ -16,7 +16,7 @@ struct closing_advice {
 
 closing_advice advice_on_closing(const workshop& state, const item_state& vote);
 
-// Those who joined, or were checked in, beyond the head count since it was entered.
+// Those who joined, or were checked in, since the head count was entered.
 std::uint64_t arrivals_since_head_count(const workshop& state);
 
 }  // namespace sawt::disclosure

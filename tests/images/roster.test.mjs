@@ -175,7 +175,7 @@ test('the documents count those who were checked in and used no card, unless the
       htmlText(await bytesOf(workshop, 'report.html?lang=en')),
     ];
   await save(workshop, 0, [{ ...rows[0], present: true }, ...rows.slice(1)]);
-  for (const text of await texts()) assert.match(text, /Also present, without using a card: 1\b/);
+  for (const text of await texts()) assert.match(text, /Participants:? 2\b/);
   await desk.act('agenda', { what: { head_count: 5 } });
   const proxies = [1, 2, 3, 4].map((card) => ({
     card,
@@ -189,5 +189,5 @@ test('the documents count those who were checked in and used no card, unless the
   for (const text of await texts()) assert.match(text, /by proxy: 2\b/, 'revoked after voting');
   await save(workshop, 2, [...proxies.slice(0, 3), { ...proxies[0], card: 4, present: true }]);
   for (const text of await texts()) assert.match(text, /by proxy: 2\b/, 'replaced by another card');
-  for (const text of await texts()) assert.doesNotMatch(text, /Also present/);
+  for (const text of await texts()) assert.match(text, /Participants:? 5\b/);
 });

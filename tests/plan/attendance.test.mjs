@@ -76,6 +76,35 @@ test('an open console learns of arrivals without a ballot, and of those beyond t
   assert.ok(room.asks('v'));
 });
 
+test('an arrival after a head count is noticed also while fewer phones have joined than heads were counted', async (t) => {
+  const room = await openRoom(t, [motion('v')]);
+  await room.join(3);
+  await room.act('agenda', { what: { head_count: 5 } });
+  await room.act('open', { item: 'v' });
+  await room.join(1);
+  await room.sees('v', { of: 5, arrived: 1 });
+});
+
+test('the minutes count every card that came, also after a lower head count, and give a revealed secret round', async (t) => {
+  const room = await openRoom(t, [motion('v', { secrecy: 'secret' })], {
+    settings: { admission: 'cards' },
+    meeting: { members: 12 },
+  });
+  await room.act('cards', { count: 12 });
+  const codes = (await readJson(room.server, 'cards?first=1')).cards.map(({ code }) => code);
+  await room.join(10, (at) => ({ card: codes[at] }));
+  await room.act('agenda', { what: { head_count: 9 } });
+  await room.act('open', { item: 'v' });
+  await room.cast('v', 'aaaaabbbb');
+  for (const name of ['close', 'reveal', 'round', 'open']) await room.act(name, { item: 'v' });
+  await room.cast('v', 'aaaaabbb');
+  for (const name of ['close', 'reveal']) await room.act(name, { item: 'v' });
+
+  const minutes = await room.minutes();
+  assert.match(minutes, /Participants: 10 \(counted by voting card\)/);
+  assert.match(minutes, /Round 1 of 2: Approved\. 5 in favour, 4 against.*Ballots: 9 of 9/);
+});
+
 test('the number present must fit the ballots and the members, and the minutes give every round', async (t) => {
   const room = await openRoom(t, [motion('v', { params: OF_PRESENT })], { meeting: { members: 12 } });
   await room.join(9);

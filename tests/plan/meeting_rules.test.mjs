@@ -121,7 +121,11 @@ test('a majority is of the votes cast, those present or all members', async (t) 
     'a head count replaces the connections',
   );
   await day.desk.act('agenda', { what: { head_count: 9 } });
-  assert.match(await minutesOf(day), /Participants: 9 .*Highest attendance at a vote: 14/);
+  assert.match(
+    await minutesOf(day),
+    /Participants: 14 \(counted by the organisers\)\n/,
+    'a decision was counted among 14',
+  );
   for (const head_count of [140, 14]) await day.desk.act('agenda', { what: { head_count } });
   assert.doesNotMatch(await minutesOf(day), /Highest attendance/, 'a corrected head count leaves no trace');
 });

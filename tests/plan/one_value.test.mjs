@@ -54,6 +54,13 @@ const turnoutBy = (check) => [
   new RegExp(`\\| (\\d+) \\| (\\d+) \\| [\\d.]+ \\| ${check}`, 'g'),
 ];
 
+/** The same places, for a vote without a total. */
+const ballotsBy = (check) => [
+  new RegExp(`(?<!\\| \\d+ )\\| (\\d+) \\| ${check}`, 'g'),
+  new RegExp(`Ballots:? (\\d+) · [^\\n]*${check}`, 'g'),
+  new RegExp(`\\| (\\d+) \\| {2}\\| {2}\\| ${check}`, 'g'),
+];
+
 for (const seed of SEEDS)
   test(`all outputs agree on the people and the money (seed ${seed})`, async (t) => {
     const cast = castOf(seed),
@@ -88,7 +95,10 @@ for (const seed of SEEDS)
       const [round] = results.items.find(({ id }) => id === item).rounds,
         tally = comparison.tallies.find((one) => one.item === item);
       for (const source of [round, tally]) assert.deepEqual([source.ballots, source.voters], [ballots, voters], item);
-      assertOneValue(documents, `the turnout of ${item}`, turnoutBy(round.check), `${ballots} of ${voters}`, [
+      // Once the tablet is in use, nobody knows how many could vote until someone counts heads.
+      const has_total = item === 'chair',
+        patterns = [...turnoutBy(round.check), ...(has_total ? [] : ballotsBy(round.check))];
+      assertOneValue(documents, `the turnout of ${item}`, patterns, has_total ? `${ballots} of ${voters}` : ballots, [
         'report',
         ...(item === 'helpers' ? [] : ['slides']), // a poll's slide has no check code to find it by
         'workbook',

@@ -157,7 +157,7 @@ test('twenty people who change to paper or to the tablet stay twenty', async (t)
     await hold('v3', onTablet, 'only'),
   ];
   for (const { ballots, voters } of rounds) assert.deepEqual([ballots, voters], [20, 20]);
-  assert.match(await documentText(server, 'strategy.docx'), /Not opened ?0 of 20/);
+  assert.match(await documentText(server, 'strategy.docx'), /Total ?20(?!\d)/);
   const report = await documentText(server, 'report.html');
   assert.doesNotMatch(report, /20 on the tablet/);
   assert.match(report, /Larger groups may be combined too/);

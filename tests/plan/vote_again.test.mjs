@@ -126,11 +126,11 @@ test('tied priorities can all be adopted, and the documents say who decided it; 
   await day.act('tiebreak', { item: 'vote', ...both });
 
   assert.deepEqual(await objectivesOf(day), OLD);
-  const notice =
-    /The facilitator adopted the tied options together, so 3 options were adopted instead of the 2 planned/;
+  const notice = /The facilitator recorded that the tied options are adopted together.* Adopted: 3; planned: 2/;
   for (const name of ['strategy.docx', 'minutes.docx'])
     assert.match(plain(wordText(await day.file(name))), notice, name);
-  assert.doesNotMatch(plain(wordText(await day.file('strategy.docx'))), /broke the tie/);
+  for (const name of ['strategy.docx', 'minutes.docx'])
+    assert.doesNotMatch(plain(wordText(await day.file(name))), /broke the tie/, name);
   for (const name of ['votes.csv', 'report.html']) assert.match(plain(String(await day.file(name))), notice, name);
   await assertVerified(day);
 });

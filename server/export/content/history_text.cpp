@@ -74,6 +74,8 @@ std::string what_happened(const voice& in, const decision& of, const result_even
             return event.excluded == 0 ? std::string(in(words::history_included))
                                        : in(words::history_excluded, rational(event.excluded));
         case event_kind::tie_break:
+            if (const auto& choice = of.decided.tie_break; choice && event.options.size() > choice->places)
+                return in(words::history_tie_adopted, subject);
             return event.options.empty() ? std::string(in(words::history_tie_break_withdrawn))
                                          : in(words::history_tie_broken, subject);
         case event_kind::cards_blocked: return in(words::history_cards_blocked, round, in.number(event.blocked_cards));
@@ -162,8 +164,8 @@ std::vector<std::string> round_results(const voice& in, const minutes& told, con
     return lines;
 }
 
-// Formal minutes give the figures of a decision's other rounds, annulled ones too. They omit those that differ from the
-// reported round by one secret ballot.
+// Formal minutes give the figures of a decision's other rounds, annulled ones too. They omit a round that the room
+// was not shown if it differs from the reported one by one secret ballot.
 std::vector<std::string> other_round_figures(const voice& in, const minutes& told, const decision& of) {
     std::vector<std::string> lines;
     if (!decides(of.plan) || !content::is_formal_meeting(told)) return lines;
@@ -171,7 +173,7 @@ std::vector<std::string> other_round_figures(const voice& in, const minutes& tol
         if (other.plan.id != of.plan.id || other.round == of.round) continue;
         const bool differs_by_one = other.ballots + 1 == of.ballots || of.ballots + 1 == other.ballots;
         if (other.status != item_status::closed || !other.has_result()) continue;
-        if (of.plan.ballots == secrecy::secret && differs_by_one) continue;
+        if (of.plan.ballots == secrecy::secret && differs_by_one && !other.revealed) continue;
         const bool verdict_has_votes = !of.plan.in_favour.empty() && !other.is_void();
         std::vector<std::string> facts{other.is_void() ? "" : verdict_text(in, other),
             verdict_has_votes ? "" : foremost(in, other, other.plan.options.size()),

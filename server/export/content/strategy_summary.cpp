@@ -3,6 +3,7 @@
 #include "server/export/content/strategy_parts.hpp"
 #include "server/export/content/swot_analysis.hpp"
 #include "server/export/words.hpp"
+#include "server/export/content/notice_text.hpp"
 #include "server/export/content/participation_text.hpp"
 #include "server/export/content/strategy_content.hpp"
 #include "server/export/html.hpp"
@@ -47,6 +48,15 @@ std::string projects_sentences(const voice& in, const strategy_plan& plan) {
 
 std::string voters_sentence(const voice& in, const strategy_plan& plan) {
     return plan.priority_votes.size() == 1 ? in(words::summary_voted, rational(plan.ballots)) : "";
+}
+
+// Why the plan has more objectives than its vote had places.
+std::string added_places_text(const voice& in, const strategy_plan& plan) {
+    std::vector<std::string> sentences;
+    for (const plan_notices& vote : plan.notices)
+        for (const notice& one : vote.notices)
+            if (one.kind == "places-added") sentences.push_back(content::notice_text(in, one));
+    return joined(sentences, " ");
 }
 
 std::vector<std::string> without_empty(std::vector<std::string> texts) {
@@ -135,7 +145,9 @@ std::vector<strategy_part> summary_page(const voice& in, const strategy_record& 
 
 strategy_part how_decided_part(const voice& in, const strategy_record& told, const strategy_plan& plan) {
     strategy_part part{std::string(in(words::how_decided)),
-        without_empty({attendance_text(in, told), voters_sentence(in, plan), projects_sentences(in, plan)}), {}, {}};
+        without_empty({attendance_text(in, told), voters_sentence(in, plan), added_places_text(in, plan),
+            projects_sentences(in, plan)}),
+        {}, {}};
     const bool are_projects_from_room = plan.expects_projects && organisers_changes_text(in, plan).empty();
     if (plan.added.has_content)
         part.notes.emplace_back(in(are_projects_from_room ? words::who_decided : words::who_decided_objectives));

@@ -162,14 +162,18 @@ workshop_attendance current_attendance(const workshop& state) { return recorded_
 
 workshop_attendance attendance_of(const workshop& state) {
     workshop_attendance all = recorded_attendance(state, attendees_without_claim(state));
-    const std::uint64_t head_count = state.plan().head_count, most_present = most_present_in_round(state);
-    if (head_count == 0 && most_present <= all.people) return all;
-    all.basis = attendance_basis::head_count;
+    const std::uint64_t head_count = state.plan().head_count;
     if (const std::uint64_t most = most_counted_at_decision(state); head_count > 0 && most > head_count)
         all.most_at_decision = most;
     // A head count after the last vote is the organisers' figure for the whole workshop, and corrects earlier ones.
     const bool is_final = head_count > 0 && state.head_count().follows_last_close;
-    all.people = std::max({head_count, all.most_at_decision, is_final ? 0 : most_present});
+    const std::uint64_t counted =
+        std::max({head_count, all.most_at_decision, is_final ? 0 : most_present_in_round(state)});
+    // Cards count everyone who came, also those who had left when heads were counted. Devices may count people twice.
+    const bool keeps_record = !is_final && (state.has_cards() || head_count == 0) && counted <= all.people;
+    if (keeps_record) return all;
+    all.basis = attendance_basis::head_count;
+    all.people = counted;
     return all;
 }
 
