@@ -37,24 +37,28 @@ export async function closeUnlessProxiesAreMissing(desk, item) {
 }
 
 /** @param {Desk} desk @param {Item} item whose majority is of those present */
-export const confirmThosePresent = (desk, item) => void showDialog(desk, () => <ThosePresent opened={item} />);
+export async function confirmThosePresent(desk, item) {
+  const proxies = await countUnusedProxies(desk);
+  showDialog(desk, () => <ThosePresent opened={item} proxies={proxies} />);
+}
 
-/** @param {{opened: Item}} props the vote as it was when the dialog opened */
-function ThosePresent({ opened }) {
+/** @param {{opened: Item, proxies: number}} props the vote as it was when the dialog opened, and the unused proxies */
+function ThosePresent({ opened, proxies }) {
   const desk = useDesk(),
     { t, i18n, state } = desk,
     item = state.items[opened.id] ?? opened,
     attendance = attendanceOf(state, item);
-  // Sawt suggests only a number that a person gave.
-  const [typed, setTyped] = useState(isPresent(attendance) ? String(attendance.of) : '');
-  const [proxies, setProxies] = useState(0);
-  useEffect(() => void countUnusedProxies(desk).then(setProxies), [desk]);
+  const [entered, setEntered] = useState(/** @type {string | null} */ (null));
 
   // Another console may close the vote meanwhile.
   const leave = useClose(),
     is_over = !attendance.needs_number || item.round !== opened.round;
   useEffect(() => void (is_over && leave()), [is_over, leave]);
 
+  // Sawt suggests only a number that a person gave, and only while it knows of nobody whom that leaves out.
+  const may_miss_proxies = attendance.source === 'checked-in' && proxies > 0,
+    is_known = isPresent(attendance) && !state.room.attendance?.arrived && !may_miss_proxies,
+    typed = entered ?? (is_known ? String(attendance.of) : '');
   const present = wholeNumber(typed),
     most = Math.max(attendance.members ?? state.room.cards?.valid ?? HEAD_COUNT_MAX, attendance.voted),
     is_valid = present >= Math.max(attendance.voted, 1) && present <= most,
@@ -79,6 +83,7 @@ function ThosePresent({ opened }) {
         <b>{turnoutWords(i18n, item, attendance)}</b>
       </p>
       <Note
+        class="warning"
         data-part="hints"
         text={joinFacts(...attendanceHints(i18n, state, item), proxies > 0 && t('proxies_waiting', { count: proxies }))}
       />
@@ -91,7 +96,7 @@ function ThosePresent({ opened }) {
         autofocus
         onFocus={selectText}
         value={typed}
-        onChange={setTyped}
+        onChange={setEntered}
       />
       <Note class="warning" text={lacksQuorum(state, item) && closingWarning(i18n, state, item)} />
       <Note class="warning" text={hasTooFewToClose(state, item) && t('stays_hidden')} />

@@ -55,9 +55,11 @@ export function attendanceHints({ t }, state, item) {
 export function missingWords(i18n, state, item) {
   const { voted, of, missing, in_use = [], blocked_cards, exceeded, complete } = attendanceOf(state, item),
     { incomplete } = progressOf(state, item, item.round),
+    arrived = state.room.attendance?.arrived,
     cut_off = cutOffIn(state, item);
   const waiting = [
     missing && i18n.t(verbOf(item, 'not_yet'), { n: missing }),
+    arrived && !isByTables(item) && i18n.t('people_arrived', { count: arrived }),
     blocked_cards && i18n.t('cards_blocked', { count: blocked_cards }),
     ...in_use.map((channel) => i18n.t(`in_use_${channel}`)),
     cut_off && i18n.t('online_waiting', { count: cut_off }),
@@ -66,5 +68,5 @@ export function missingWords(i18n, state, item) {
   if (waiting.length > 0) return waiting.join(' · ');
   if (incomplete) return i18n.t('projects_incomplete', { n: incomplete });
   if (complete) return i18n.t(verbOf(item, 'all_voted'));
-  return voted === 0 && !of ? i18n.t('nobody_here') : attendanceHints(i18n, state, item).join(' · ');
+  return voted === 0 && !of ? i18n.t('nobody_here') : '';
 }
