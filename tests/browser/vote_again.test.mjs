@@ -36,6 +36,7 @@ inEachEngine('Vote again', (place) => {
     await desk.click('[data-dialog="round"] [data-act="round-sure"]');
     await desk.seesTextIn('[data-dialog="round"]', 'Choose');
     await desk.click('[data-act="again-test"]');
+    await desk.seesTextIn('[data-part="test-phone"]', 'a clean start removes the phone');
     await desk.click('[data-dialog="round"] [data-act="round-sure"]');
     await stage.shows({ status: 'open', round: '2' });
     await phone.seesTextIn('[data-notice="repeated"]', 'The earlier vote was annulled');
@@ -47,7 +48,7 @@ inEachEngine('Vote again', (place) => {
     await desk.presses('round');
     await desk.seesTextIn('[data-dialog="round"]', 'Ballots cast: 2');
     await desk.click('[data-act="again-options"]');
-    await desk.page.raw.locator('[data-field="new-options"]').fill([...NAMES, 'Insurance'].join('\n'));
+    await desk.page.raw.locator('[data-field="new-options"]').fill([...NAMES, '٤- Insurance'].join('\n'));
     await desk.click('[data-dialog="round"] [data-act="round-sure"]');
     await phone.seesTextIn('main', 'Insurance');
     await phone.seesTextIn('[data-notice="repeated"]', 'The options changed');
@@ -67,7 +68,9 @@ inEachEngine('Vote again', (place) => {
 
   test('both tied priorities are adopted, and Duplicate asks whether the vote is held again', async (t) => {
     const { running, desk, stage } = await openRoom(place, t),
-      room = await voters(t, running, [null, null]);
+      room = await voters(t, running, [null, null]),
+      phone = await Phone.open(await place.context(t), running);
+    await phone.setsLanguage('en');
     room[0].cast('vote', { points: { laboratory: 2, school: 1 } });
     room[1].cast('vote', { points: { laboratory: 2, water: 1 } });
     await Promise.all(room.map((voter) => voter.settled()));
@@ -76,6 +79,10 @@ inEachEngine('Vote again', (place) => {
     await desk.page.raw.getByRole('button', { name: 'Settle the tie' }).click();
     await desk.click('[data-act="adopt-all"]');
     await stage.seesTextIn('#wall', 'All tied options were adopted');
+    await phone.seesTextIn('#status', 'All tied options were adopted');
+    await desk.presses('open-again');
+    await desk.seesTextIn('[data-dialog="reopen"]', 'withdraws your decision on the tie');
+    await desk.click('[data-dialog="reopen"] [data-act="cancel"]');
 
     await desk.switchesTo('prepare');
     await desk.click('[data-act="duplicate-item"]');

@@ -56,8 +56,9 @@ export function createAnnouncer(session, wordsFor) {
     is_title_read = name === 'results' && (is_title_read || screen.reads_title);
     // The tally with the headline may come after the change that reveals it.
     const is_drawn = !!result || (result === '' && (tallyOf(state, item?.id ?? '', round)?.entry ?? 0) >= state.entry);
-    if (name === 'results' && item && is_drawn && shown_result !== keyOf(item, round)) {
-      shown_result = keyOf(item, round);
+    // A tie-break changes the headline of a result that was announced already.
+    if (name === 'results' && item && is_drawn && shown_result !== keyOf(item, round) + result) {
+      shown_result = keyOf(item, round) + result;
       texts.push(t('result'), is_title_read ? '' : pick(item.title).text, result);
     }
     return texts

@@ -2,7 +2,7 @@
 
 import { isAnnounced } from '../../shared/announced.js';
 import { describeRound } from '../../shared/current_round.js';
-import { itemsInOrder } from '../../shared/store.js';
+import { itemsInOrder, tallyOf } from '../../shared/store.js';
 import { RUNOFF_TITLES } from '../editor/catalogue.js';
 import { derivedVote } from '../editor/derived_vote.js';
 import { decisionOf, hasOutcome, sourceRound } from './outcomes.js';
@@ -80,3 +80,6 @@ export function runoffOf(state, item, own) {
   delete vote.originals;
   return { ...vote, options };
 }
+
+/** Whether the facilitator has settled a tie in the latest round, which reopening would undo. @param {State} state @param {Item} item */
+export const hasTieBreak = (state, item) => !!tallyOf(state, item.id, item.round)?.result?.decision?.tie_break;

@@ -12,7 +12,7 @@ import { TIE_BREAK_ONLY, ballotOf, ballotsFor, changesIn, isCut, needsCosts } fr
 import { isCarryPending } from '../ideas/carry_commands.js';
 import { canRepeat, reopensForNewGroup, updateMethod } from '../ideas/item_update.js';
 import { outcomesOf } from '../ideas/outcomes.js';
-import { tiedIn } from '../ideas/runoff.js';
+import { hasTieBreak, tiedIn } from '../ideas/runoff.js';
 import { sourceOf } from '../ideas/source_changes.js';
 import { opensOnPaper } from '../paper/rounds.js';
 import { paperStep } from '../paper/steps.js';
@@ -252,7 +252,7 @@ export function reasonsActs({ t, state, dialogs }, item) {
 
 /** Only a vote asks first: people could change their votes after seeing the result. @param {Desk} desk @param {Item} item */
 export function reopen({ commands, dialogs, state }, item) {
-  if (roundOf(item, item.round)?.limits) return dialogs.reopen(item);
+  if (roundOf(item, item.round)?.limits || hasTieBreak(state, item)) return dialogs.reopen(item);
   if (isByTables(item) || !roundOf(item, item.round)?.seen) return commands.open(item);
   // The room has seen no result that could sway it.
   const tally = tallyOf(state, item.id);

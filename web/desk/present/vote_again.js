@@ -8,6 +8,8 @@ import { tallyOf } from '../../shared/store.js';
 import { hasCosts } from '../editor/catalogue.js';
 import { randomSuffix, withIds } from '../editor/ids.js';
 import { definitionOf } from '../editor/item_definition.js';
+import { bulletsOf } from '../paste/list/bullets.js';
+import { numberAt } from '../paste/list/numbers.js';
 import { fittedParams } from '../ideas/carry.js';
 import { isAnnulled } from '../ideas/source_changes.js';
 import { isLocked } from '../prepare/undo.js';
@@ -50,8 +52,34 @@ export const voteAgainLabel = (state, item) =>
 export const needsTypedReason = ({ in_favour, role, params }) =>
   !!in_favour || role === 'election' || params?.quorum !== undefined || params?.majority !== undefined;
 
+/** The facilitator's own phone, and perhaps a colleague's. */
+const TEST_PHONES_MAX = 2;
+
+/** Whether nothing has happened but a test of this vote, so that a clean start loses nothing else. @param {State} state @param {Item} item */
+export const isOnlyTest = (state, item) =>
+  state.room.voters > 0 &&
+  state.room.voters <= TEST_PHONES_MAX &&
+  Object.values(state.items).every(
+    (other) => other.id === item.id || other.kind !== 'vote' || !hasBallots(state, other),
+  );
+
 /** @param {string} text */
 export const asLine = (text) => text.replace(/\s+/gu, ' ').trim();
+
+/**
+ * The options in an edited list. A new line loses the bullet or number that it was copied with.
+ * @param {string} list @param {string[]} old_lines
+ */
+export function optionLinesOf(list, old_lines) {
+  /** @param {string} line */
+  function withoutMark(line) {
+    const number = numberAt(line),
+      mark = number && number.sign !== 'weak' ? number : bulletsOf([line])[0];
+    return asLine(line.slice(mark?.length ?? 0)) || line;
+  }
+  const lines = list.split('\n').map(asLine).filter(Boolean);
+  return lines.map((line) => (old_lines.includes(line) ? line : withoutMark(line)));
+}
 
 /**
  * The vote with another list of options. An unchanged line keeps its option's id, translations and image.

@@ -2,6 +2,7 @@
 
 import { useState } from 'preact/hooks';
 import { currentRound } from '../../shared/current_round.js';
+import { openCleanStart } from '../checklist/clean_start.jsx';
 import { useDesk } from '../components/context.js';
 import { Dialog } from '../components/dialog.jsx';
 import { Checkbox, TextField } from '../components/fields.jsx';
@@ -14,7 +15,9 @@ import { stockReason } from './annul_round.js';
 import {
   asLine,
   ballotsToAnnul,
+  isOnlyTest,
   needsTypedReason,
+  optionLinesOf,
   repeatCommand,
   replacementCommands,
   voteAgainChoices,
@@ -39,9 +42,10 @@ export function VoteAgainDialog({ item }) {
     old_lines = (item.options ?? []).map(({ text }) => asLine(textOf(text))),
     [list, setList] = useState(`${old_lines.join('\n')}\n`),
     [reason, setReason] = useState('');
-  const lines = list.split('\n').map(asLine).filter(Boolean),
+  const lines = optionLinesOf(list, old_lines),
     title = t(voteAgainLabel(state, state.items[item.id] ?? item)),
     asks_reason = annuls && !!choice && choice !== 'round' && needsTypedReason(item),
+    offers_clean_start = choice === 'test' && isOnlyTest(state, item),
     ballots = ballotsToAnnul(state, state.items[item.id] ?? item, currentRound(item));
 
   /** @returns {Act[]} @throws {Error} with what the facilitator must still correct */
@@ -85,6 +89,11 @@ export function VoteAgainDialog({ item }) {
             label: t(verbOf(item, 'open_again')),
             run: () => void reopen(desk, item),
           },
+        offers_clean_start && {
+          act: 'clean-start',
+          label: `${t('clean_start')}…`,
+          run: () => void setTimeout(openCleanStart, 0, desk),
+        },
         { act: 'round-sure', label: title, tone: 'act', run: confirm },
       ]}
     >
@@ -119,6 +128,7 @@ export function VoteAgainDialog({ item }) {
           </div>
         ))}
       </fieldset>
+      {offers_clean_start && <p data-part="test-phone">{t('again_clean_start')}</p>}
       {asks_reason && (
         <TextField name="why" label={t('void_why')} maxlength={300} value={reason} onChange={setReason} />
       )}

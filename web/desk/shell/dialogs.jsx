@@ -6,6 +6,7 @@ import { confirmDialog, showDialog } from '../components/dialog.jsx';
 import { openImportDialog } from '../deck/deck_dialogs.jsx';
 import { openAmendForm } from '../editor/amend_form.jsx';
 import { openWorkshopForm } from '../settings/settings_dialog.jsx';
+import { hasTieBreak } from '../ideas/runoff.js';
 import { closeUnlessProxiesAreMissing, confirmThosePresent } from '../meeting/present_check.jsx';
 import { askAboutPiles, askForPaperOnly, openTeller } from '../paper/dialogs.jsx';
 import { PrintBallotsDialog } from '../paper/print_dialog.jsx';
@@ -66,11 +67,14 @@ export function createDialogs(desk) {
     reopen: keepingPlan((item) => {
       const is_live = item.results === 'live',
         has_limits = roundOf(item, item.round)?.limits,
-        is_harmless = is_live && !has_limits;
+        has_tie_break = hasTieBreak(desk.state, item),
+        is_harmless = is_live && !has_limits && !has_tie_break;
       return confirmDialog(desk, {
         name: 'reopen',
         title: t(has_limits ? 'reopen_limits_title' : is_live ? 'reopen_live_title' : 'reopen_title'),
-        text: t(has_limits ? 'reopen_limits_text' : 'reopen_text'),
+        text: [has_tie_break && t('reopen_tie_text'), t(has_limits ? 'reopen_limits_text' : 'reopen_text')]
+          .filter(Boolean)
+          .join(' '),
         actions: [
           {
             act: 'reopen-sure',
