@@ -83,8 +83,8 @@ function checkVerdict({ expected: { verdict, rows }, reading, output }) {
 }
 
 /** @param {Subject} subject */
-function checkTurnout({ item, ballots, reading }) {
-  const wanted = `${ballots.length} of ${item.params.eligible ?? PARTICIPANTS}`;
+function checkTurnout({ ballots, reading }) {
+  const wanted = `${ballots.length} of ${PARTICIPANTS}`;
   return new RegExp(`(?<!\\d)${wanted.replaceAll(' ', '\\s+')}(?!\\d)`).test(plain(reading.text))
     ? []
     : [`does not say ${wanted}`];
