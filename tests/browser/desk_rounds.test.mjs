@@ -94,6 +94,7 @@ inEachEngine('the desk', (place) => {
     assert.doesNotMatch(await stage.page.eval(() => document.querySelector('#scene').textContent), /[%٪]/);
     await desk.sees('one of two', () => /[1١]\D+[2٢]/.test(document.querySelector('.people-line').textContent));
     await desk.presses('close');
+    await desk.sees('the question', () => !!document.querySelector('[data-field="present"]'));
     assert.equal(await desk.valueIn('[data-field="present"]'), '2');
     await desk.click('[data-act="close-counted"]');
     await desk.seesStatus('closed');
