@@ -67,7 +67,8 @@ inEachEngine(
       await desk.click('.paper-options [data-option="o15"] button:last-child');
       await presses(desk, 'paper-save', 'add-pile');
       await sees(desk, '[data-pile="added"]');
-      await presses(desk, 'leave-teller', 'close');
+      await presses(desk, 'leave-teller');
+      await desk.closes(); // it asks, because without a head count nobody knows whether another pile follows
       await desk.sees('the drafts are erased', () => !Object.keys(localStorage).some((key) => key.includes('.piles.')));
       const { round, voters, result } = await lastRound(running, 'points');
       assert.deepEqual([round, voters, result.turnout.empty, result.turnout.spoiled], [2, 4, 2, 1]);
