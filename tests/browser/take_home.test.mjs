@@ -99,7 +99,7 @@ test('report, sheets and table tell the numbers of the wall', async (t) => {
     const turnout = sheets.get('Turnout by group').filter((row) => row[0] === i + 1);
     assert.deepEqual(
       turnout.slice(0, -1).map((row) => [row[4], row[5]]),
-      cuts.map((cut) => [cut.ballots, cut.voters]),
+      cuts.map((cut) => [cut.ballots, check ? cut.voters : null]), // a group has no total while the vote is open
       `${id}: turnout by group`,
     );
     assert.equal(turnout.at(-1)[4], ballots);
