@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { createModelServer } from './next_step/model_server.js';
 import { DETOURS, STATES_PER_WALK, agendaOf, walk } from './next_step/walk.js';
 
-const [FIRST, COUNT] = (process.env.SAWT_WALKS ?? (process.env.SAWT_SHORT === '1' ? '0+50' : '0+400'))
+const [FIRST, COUNT] = (process.env.SAWT_WALKS ?? (process.env.SAWT_SHORT === '1' ? '0+75' : '0+400'))
   .split('+')
   .map(Number);
 

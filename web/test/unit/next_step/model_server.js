@@ -8,6 +8,7 @@ import { createReplay } from '../../../recount/replay.js';
 import { ballotsOf, countRound } from '../../../recount/round.js';
 import { empty } from '../../../shared/store.js';
 import { forms } from '../forms.js';
+import { VOTERS } from './walk.js';
 
 /** Options without an id get their number, or the next free one. */
 function numbered(options) {
@@ -73,7 +74,9 @@ export function createModelServer(agenda, code) {
         const result = item.options.length > 0 || item.method === 'words' ? countRound(item, round) : undefined;
         if (result) result.decision = decisionOf(item, round, result);
         if (result?.sheets && round.void !== undefined) result.sheets = {};
-        tallies[`${item.id}/${round.round}`] = { ballots: ballotsOf(round), result };
+        const voted = ballotsOf(round),
+          attendance = { voted, of: VOTERS, source: 'joined', complete: voted === VOTERS };
+        tallies[`${item.id}/${round.round}`] = { ballots: voted, attendance, result };
       }
     }
     const order = [...book.items.keys()];
