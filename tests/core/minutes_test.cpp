@@ -55,7 +55,7 @@ TEST_CASE("the minutes of every kind of vote have the numbers of the wall") {
             result.erase("approvals");
             CHECK(result == round["result"]);
             CHECK(one->ballots == round["ballots"]);
-            CHECK(one->voters == round["voters"]);
+            CHECK(one->attendance.of.total == round["voters"]);
             CHECK(round["check"] == one->check);
             CHECK(to_json(one->why) == round["explained"]);
             const json groups = round.value("groups", json::array());

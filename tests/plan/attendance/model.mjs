@@ -45,7 +45,9 @@ export function expectedMotion(situation) {
     needed = Math.ceil((2 * of) / 3),
     in_favour = voted - 2;
   const decision =
-    voted < quorum ? `no-quorum ${quorum}/${MEMBERS}` : `${in_favour >= needed ? 'adopted' : 'rejected'} ${needed}/${of}`;
+    voted < quorum
+      ? `no-quorum ${quorum}/${MEMBERS}`
+      : `${in_favour >= needed ? 'adopted' : 'rejected'} ${needed}/${of}`;
   return { voted, quorum, of, as: 'present', decision };
 }
 

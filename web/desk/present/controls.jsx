@@ -20,7 +20,7 @@ const IGNORE_VIEWED_ROUND = ['close', 'reveal', 'hide'];
 /** @param {{item: Item, offers_details: boolean}} props */
 export function Controls({ item, offers_details }) {
   const desk = useDesk(),
-    { t, i18n, state, ui } = desk,
+    { t, state, ui } = desk,
     round = viewedRound(item, ui);
   /** @param {ButtonProps} button */
   const withRound = (button) =>
