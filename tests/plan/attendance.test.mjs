@@ -139,6 +139,16 @@ test('a head count after the last vote corrects the figure of the whole workshop
   assert.equal(tallyOf(await room.desk.reload(), 'v').attendance.of, 60);
 });
 
+test('a number of ballots is never given as the organisers’ head count', async (t) => {
+  const room = await openRoom(t, [motion('v')]);
+  await room.act('agenda', { what: { head_count: 3 } });
+  await room.join(6);
+  await room.act('open', { item: 'v' });
+  await room.cast('v', 'aaabb');
+  await room.act('close', { item: 'v' });
+  assert.match(await room.minutes(), /Participants: 6 \(counted by device\)/);
+});
+
 test('more than half of 40 members is 21, in the meeting and in a vote of its own', async (t) => {
   const own = (id, params) => motion(id, { params: { quorum: '1/2', ...params } }),
     items = [motion('meeting'), own('at-least'), own('more-than', { quorum_rule: 'more_than' })],

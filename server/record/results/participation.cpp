@@ -165,13 +165,13 @@ workshop_attendance attendance_of(const workshop& state) {
     const std::uint64_t head_count = state.plan().head_count;
     if (const std::uint64_t most = most_counted_at_decision(state); head_count > 0 && most > head_count)
         all.most_at_decision = most;
-    // A head count after the last vote is the organisers' figure for the whole workshop, and corrects earlier ones.
-    const bool is_final = head_count > 0 && state.head_count().follows_last_close;
-    const std::uint64_t counted =
-        std::max({head_count, all.most_at_decision, is_final ? 0 : most_present_in_round(state)});
+    // A head count after the last vote is the organisers' figure for the whole workshop. It corrects earlier ones,
+    // unless a decision counted more people.
+    const bool is_final = head_count > 0 && state.head_count().follows_last_close && all.most_at_decision == 0;
+    const std::uint64_t counted = std::max(head_count, is_final ? 0 : most_present_in_round(state));
+    if (counted < all.most_at_decision) return all;  // the ballots show that every head count was too low
     // Cards count everyone who came, also those who had left when heads were counted. Devices may count people twice.
-    const bool keeps_record = !is_final && (state.has_cards() || head_count == 0) && counted <= all.people;
-    if (keeps_record) return all;
+    if (!is_final && (state.has_cards() || head_count == 0) && counted <= all.people) return all;
     all.basis = attendance_basis::head_count;
     all.people = counted;
     return all;
