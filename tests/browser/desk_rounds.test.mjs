@@ -96,6 +96,10 @@ inEachEngine('the desk', (place) => {
     await desk.presses('close');
     await desk.sees('the question', () => !!document.querySelector('[data-field="present"]'));
     assert.equal(await desk.valueIn('[data-field="present"]'), '2');
+    await desk.sees(
+      'that some may have left',
+      () => !!document.querySelector('dialog [data-part="left"]')?.textContent,
+    );
     await desk.click('[data-act="close-counted"]');
     await desk.seesStatus('closed');
     assert.equal(Number((await running.results()).items[0].rounds[0].result.decision.of), 2);

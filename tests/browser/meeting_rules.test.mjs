@@ -93,7 +93,7 @@ inEachEngine('the rules of a meeting', (place) => {
     await desk.click(act('head-count'));
     await desk.page.typeAtCursor('٢');
     await desk.page.press('Enter');
-    await seesIn(desk, '[data-part="hint"]', 'more than the 2 counted as present');
+    await seesIn(desk, '[data-part="hint"]', 'more ballots than the 2 counted as present. Count again');
     await desk.presses('close');
     assert.equal(await desk.valueIn(field('present')), '');
     await desk.page.press('Enter');

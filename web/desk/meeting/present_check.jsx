@@ -98,6 +98,7 @@ function ThosePresent({ opened, proxies }) {
         value={typed}
         onChange={setEntered}
       />
+      <Note class="warning" data-part="left" text={is_known && !!attendance.missing && t('present_may_have_left')} />
       <Note class="warning" text={lacksQuorum(state, item) && closingWarning(i18n, state, item)} />
       <Note class="warning" text={hasTooFewToClose(state, item) && t('stays_hidden')} />
       <Note

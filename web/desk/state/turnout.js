@@ -44,7 +44,7 @@ export function attendanceHints({ t }, state, item) {
   const { exceeded, in_use = [], complete } = attendanceOf(state, item),
     { arrived, not_connected } = state.room.attendance ?? {};
   return [
-    exceeded !== undefined && t('people_exceeded', { count: exceeded }),
+    exceeded !== undefined && `${t('people_exceeded', { count: exceeded })} ${t('head_count_again')}`,
     !exceeded && arrived && !isByTables(item) && t('people_arrived', { count: arrived }),
     ...in_use.map((channel) => t(`in_use_${channel}`)),
     !complete && not_connected && state.room.item === item.id && t('people_not_connected', { count: not_connected }),
@@ -64,7 +64,7 @@ export function missingWords(i18n, state, item) {
     ...in_use.map((channel) => i18n.t(`in_use_${channel}`)),
     cut_off && i18n.t('online_waiting', { count: cut_off }),
   ].filter(Boolean);
-  if (exceeded !== undefined) return i18n.t('head_count_again');
+  if (exceeded !== undefined) return i18n.t('people_exceeded', { count: exceeded });
   if (waiting.length > 0) return waiting.join(' · ');
   if (incomplete) return i18n.t('projects_incomplete', { n: incomplete });
   if (complete) return i18n.t(verbOf(item, 'all_voted'));
