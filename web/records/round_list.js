@@ -1,6 +1,5 @@
 // The cards of all rounds on the results page. After Verify now, it labels the parts that the recount does not prove.
 
-import { describeRound } from '../shared/current_round.js';
 import { el, keyed, setAttr } from '../shared/dom.js';
 import { itemsInOrder, tallyOf } from '../shared/store.js';
 
@@ -37,22 +36,21 @@ export function createRoundList(i18n, createCard) {
       root,
       itemsInOrder(state)
         .filter(({ kind }) => kind === 'vote')
-        .flatMap((item) => (item.rounds ?? []).map(({ round }) => ({ item, round }))),
+        .flatMap((item) => (item.rounds ?? []).map(({ round, status }) => ({ item, round, status }))),
       ({ item, round }) => `${item.id}/${round}`,
       () => {
         const card = createCard();
         cards.set(card.root, card);
         return card.root;
       },
-      (node, { item, round }) => {
+      (node, { item, round, status }) => {
         cards.get(node)?.update(state, item, round, check);
-        const { is_final } = describeRound(item, round),
-          verdict = check.verdicts.find((one) => one.item === item.id && one.round === round),
+        const verdict = check.verdicts.find((one) => one.item === item.id && one.round === round),
           parts = unverifiedParts(item, tallyOf(state, item.id, round), verdict);
-        setAttr(node, 'data-unverified', unverifiedLabel(i18n, check, !is_final && 'unverified_round'));
+        setAttr(node, 'data-unverified', unverifiedLabel(i18n, check, status !== 'closed' && 'unverified_round'));
         for (const [selector, message] of Object.entries(parts))
           for (const part of node.querySelectorAll(selector))
-            setAttr(part, 'data-unverified', unverifiedLabel(i18n, check, is_final && message));
+            setAttr(part, 'data-unverified', unverifiedLabel(i18n, check, status === 'closed' && message));
       },
     );
   }
