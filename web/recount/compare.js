@@ -211,6 +211,10 @@ function compareRound(item, round, mine, shown, check) {
   if (has_attendance)
     for (const name of /** @type {const} */ (['voted', 'of', 'source', 'exceeded']))
       check('attendance', mine.attendance[name], shown.attendance?.[name]);
+  // Participants are not sent these, and the log has no members for a round that closed before anyone joined.
+  for (const name of /** @type {const} */ (['missing', 'members', 'quorum', 'quorum_met']))
+    if (has_attendance && shown.attendance?.[name] !== undefined && mine.attendance[name] !== undefined)
+      check('attendance', mine.attendance[name], shown.attendance[name]);
   if (!mine.result || !shown.result) {
     if (round.status !== 'waiting') check('result', !!mine.result, !!shown.result);
     return;

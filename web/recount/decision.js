@@ -3,7 +3,8 @@
 import { METHODS, decides } from '../shared/question_types.js';
 import { Fraction, whole, zero } from './methods/count.js';
 import { exact, own } from './numbers.js';
-import { ballotsOf, countRound, eligibleOf, handsOf, rulesIn } from './round.js';
+import { quorumOf } from './people.js';
+import { ballotsOf, countRound, eligibleOf, handsOf } from './round.js';
 
 /** @typedef {import('./methods/count.js').Result} Result */
 /** @typedef {import('./replay.js').Item} Item */
@@ -140,13 +141,13 @@ function decide(item, round, result) {
   if (round.paper === 'only' && round.corrected.size > 0) return { is: 'opinion' };
   if (turnout.counted === '0' && !round.flip_chart?.size) return { is: 'empty' };
   if (!decides(item)) return { is: 'opinion' };
-  if (turnout.quorum_met === false) {
-    const eligible = exact(eligibleOf(item, round)),
-      { quorum, quorum_rule } = rulesIn(item, round),
-      share = eligible.times(exact(quorum)),
-      needed = quorum_rule === 'more_than' ? share.floor() + 1n : -zero.minus(share).floor();
-    return { is: 'no-quorum', needed: String(needed), best: turnout.ballots, of: String(eligible) };
-  }
+  if (turnout.quorum_met === false)
+    return {
+      is: 'no-quorum',
+      needed: String(quorumOf(item, round)),
+      best: turnout.ballots,
+      of: String(eligibleOf(item, round)),
+    };
   return item.in_favour ? decideMotion(item, item.in_favour, round, result) : decideSelection(item, round, result);
 }
 

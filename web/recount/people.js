@@ -1,6 +1,8 @@
 // The attendance that screens and documents give for a round: how many voted, and out of how many. Pure.
 
 import { ballotsByGroup, addTo, attendanceOf, membersOf } from './attendance.js';
+import { zero } from './methods/count.js';
+import { exact } from './numbers.js';
 import { ballotsOf, eligibleOf, handsOf, papersOf, rulesIn } from './round.js';
 import { unfinishedPiles } from './piles.js';
 
@@ -67,10 +69,32 @@ function responsesIn(item, round) {
   return ballotsOf(round) + item.options.filter(({ id }) => typed.has(id) && !round.ballots.has(`table-${id}`)).length;
 }
 
-/** @param {Recount} book @param {Item} item @param {Round} round @returns {People & {voted: number, exceeded?: number}} */
+/** @param {Item} item @param {Round} round @returns {number | undefined} the ballots that its quorum needs */
+export function quorumOf(item, round) {
+  const eligible = eligibleOf(item, round),
+    { quorum, quorum_rule } = rulesIn(item, round);
+  if (eligible === undefined || quorum === undefined || String(exact(quorum)) === '0') return undefined;
+  const share = exact(eligible).times(exact(quorum));
+  return Number(quorum_rule === 'more_than' ? share.floor() + 1n : -zero.minus(share).floor());
+}
+
+/**
+ * @param {Recount} book @param {Item} item @param {Round} round
+ * @returns {People & {voted: number, missing?: number, exceeded?: number, members?: number, quorum?: number, quorum_met?: boolean}}
+ */
 export function attendanceIn(book, item, round) {
   const voted = responsesIn(item, round),
-    people = peopleIn(book, item, round);
-  if (voted <= (people.of ?? 0)) return { voted, ...people };
-  return { voted, exceeded: ['head-count', 'checked-in'].includes(people.source ?? '') ? people.of : undefined };
+    people = peopleIn(book, item, round),
+    quorum = quorumOf(item, round),
+    rules = {
+      members: eligibleOf(item, round),
+      quorum,
+      quorum_met: quorum === undefined ? undefined : voted >= quorum,
+    };
+  if (voted <= (people.of ?? 0)) return { voted, ...people, ...rules, missing: (people.of ?? 0) - voted };
+  return {
+    voted,
+    ...rules,
+    exceeded: ['head-count', 'checked-in'].includes(people.source ?? '') ? people.of : undefined,
+  };
 }
