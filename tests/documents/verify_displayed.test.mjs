@@ -68,9 +68,9 @@ function agreeingResults(results, { votes }) {
   return {
     items: votes.map(({ vote, rounds }) => ({
       id: vote.id,
-      rounds: rounds.flatMap(({ record, tally: { voters, result, sheet, groups, explained } }) =>
+      rounds: rounds.flatMap(({ record, tally: { voters, attendance, result, sheet, groups, explained } }) =>
         record.status === 'closed'
-          ? { ...record, voters, result, sheet, groups, explained }
+          ? { ...record, voters, attendance, result, sheet, groups, explained }
           : (listedRound(vote.id, record.round) ?? []),
       ),
     })),

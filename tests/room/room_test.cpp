@@ -91,10 +91,10 @@ TEST_CASE("when the log cannot save, nothing is acknowledged, everyone is told, 
 TEST_CASE("phones get no tally before the reveal; each tick brings one at most") {
     bench b;
     const member_id desk = b.facilitator();
-    b.acts(desk, "open-1-1", R"("do":"open","item":"priorities")");
-    b.flush();
-    std::vector<member_id> phones;
+    std::vector<member_id> phones;  // they join first, because an arrival also changes an open vote's tally
     for (int i = 0; i < 20; ++i) phones.push_back(b.voter());
+    b.flush();
+    b.acts(desk, "open-1-1", R"("do":"open","item":"priorities")");
     b.flush();
     b.forget();
     for (std::size_t i = 0; i < phones.size(); ++i) {
