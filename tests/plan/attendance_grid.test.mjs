@@ -104,7 +104,7 @@ async function hold(ready, situation) {
     dialogs.thosePresent = (item) => commands.closeWithPresent(item, model.peopleIn(situation));
     await commands.close(meeting.desk.state.items.second);
     await assertScreens(meeting, 'second', second);
-    const { is, needed, of } = tallyOf(await meeting.desk.reload(), 'second').result.decision;
+    const { is, needed, of } = tallyOf(await meeting.desk.reloadWhenCounted(), 'second').result.decision;
     assert.equal(`${is} ${needed}/${of}`, second.decision);
 
     await assertDocuments(meeting, [first, second]);

@@ -2,6 +2,14 @@
 
 import { empty, reduce } from '../../web/shared/store.js';
 import { Connection } from './client.mjs';
+import { until } from './until.mjs';
+
+/** On a busy machine the server counts in the background, and a welcome can have tallies from before a ballot or a close. */
+const hasCurrentTallies = ({ items, tallies }) =>
+  Object.values(tallies).every(({ item, round, ballots, result, sheet }) => {
+    const record = items[item].rounds[round - 1];
+    return !result || (ballots === record.ballots && !!sheet?.says === (record.status === 'closed'));
+  });
 
 export class Page {
   static async open(workshop, hello) {
@@ -17,6 +25,12 @@ export class Page {
     const welcome = await this.connection.next(({ type }) => type === 'welcome');
     if (welcome.you?.token) this.hello = { ...this.hello, token: welcome.you.token };
     return (this.state = reduce(empty, welcome));
+  }
+
+  /** The state of a page that is opened now, once the server has finished counting. */
+  async reloadWhenCounted() {
+    await this.reload();
+    return until('the tallies are current', () => hasCurrentTallies(this.state) && this.state);
   }
 
   close() {

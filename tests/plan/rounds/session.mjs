@@ -6,20 +6,12 @@ import { createI18n } from '../../../web/shared/i18n.js';
 import { wordsOf } from '../../../web/words/books.js';
 import { call, create } from '../../support/http.mjs';
 import { Page } from '../../support/page.mjs';
-import { until } from '../../support/until.mjs';
 
 globalThis.document ??= { documentElement: {} }; // the translator sets the page's language
 export const i18n = createI18n(wordsOf('core+result+sheet+notices+notice_details+pictures+wall+stage+verbs+desk'));
 i18n.setLang('en');
 
 const PHONE = { role: 'voter', compact: true, history: true };
-
-/** On a busy machine the server counts in the background, and a welcome can have tallies from before a ballot or a close. */
-const hasCurrentTallies = ({ items, tallies }) =>
-  Object.values(tallies).every(({ item, round, ballots, result, sheet }) => {
-    const record = items[item].rounds[round - 1];
-    return !result || (ballots === record.ballots && !!sheet?.says === (record.status === 'closed'));
-  });
 
 /** @param {object} ready of a server @param {object} agenda @param {object[]} steps the messages to send first */
 export async function openSession(ready, agenda, steps) {
@@ -38,11 +30,7 @@ export async function openSession(ready, agenda, steps) {
     (done ? session.steps : session.refusals).push(done ? step : `${message.do ?? 'a ballot'}: ${reply.text}`);
     return { done };
   };
-  /** The state of a console that is opened now, once the server has finished counting. */
-  session.consoleState = async () => {
-    await desk.reload();
-    return until('the tallies are current', () => hasCurrentTallies(desk.state) && desk.state);
-  };
+  session.consoleState = () => desk.reloadWhenCounted();
   /** The states of a projector and of the observed phone that are opened now. */
   session.freshStates = () =>
     Promise.all(
