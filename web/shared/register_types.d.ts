@@ -26,6 +26,14 @@ export type Kind = 'level' | 'total' | 'milestone';
 // prettier-ignore
 export type Bound = 'at-least' | 'at-most' | 'more-than' | 'less-than';
 
+/** When a target was met or a project was done, compared with its deadline. `unconfirmed` means that it was first reported after the deadline, and nothing shows that it was late. */
+// prettier-ignore
+export type Completion = {
+  timing: 'on-time' | 'late' | 'unconfirmed';
+  /** The month or day of the first report that shows it. */
+  by: string;
+};
+
 // prettier-ignore
 export type FieldName = 'vision' | 'start' | 'end' | 'background' | 'governance' | 'language' | 'published' | 'slide' | 'chapter' | 'narrative' | 'description' | 'risks' | 'objective' | 'included' | 'what' | 'lead' | 'with' | 'step' | 'sign' | 'by' | 'cost' | 'status' | 'spent' | 'news' | 'news_translation' | 'name' | 'unit' | 'source' | 'kind' | 'bound' | 'baseline' | 'baseline_words' | 'baseline_date' | 'target' | 'target_words' | 'target_date' | 'reading' | 'women' | 'reached' | 'note' | 'readings_cleared' | 'removed' | 'amount' | 'committed';
 
@@ -76,11 +84,15 @@ export type Command = {
   withdraw?: {
     version?: number;
     report?: number;
+    /** The `entry` of a recorded decision of a review. */
+    decision?: number;
   };
   from?: Day;
   reason?: string;
   /** Seconds. Over HTTP, the default is that of the server. */
   utc_offset?: number;
+  /** Who decided the changes, such as a committee. */
+  decided_by?: string;
 };
 
 // prettier-ignore
@@ -111,6 +123,8 @@ export type Assessment = {
   target?: Target;
   /** The distance covered. It is never rounded to 0 or 100. */
   percent?: Decimal;
+  /** Of a dated target that is met. */
+  completion?: Completion;
 };
 
 // prettier-ignore
@@ -142,6 +156,12 @@ export type Indicator = {
   };
   /** Its baseline could reveal a participant’s answer, so the room must not see it. */
   confidential?: boolean;
+  /** Its baseline equals its target, and nobody has said whether higher or lower is better. It gets no verdict. */
+  needs_direction: boolean;
+  /** A reading this high is probably mistyped. */
+  doubtful_from?: Decimal;
+  /** A reading this low is probably mistyped. */
+  doubtful_upto?: Decimal;
 };
 
 // prettier-ignore
@@ -216,6 +236,10 @@ export type Project = {
   risks: string;
   indicators: Array<Indicator>;
   selected_by?: RecordedDecision;
+  /** The month of its start has passed, and it has not started. */
+  start_overdue: boolean;
+  /** If it is done. It is compared with the approved deadline. */
+  completion?: Completion;
 };
 
 // prettier-ignore
@@ -262,7 +286,12 @@ export type Totals = {
   done: number;
   overdue: number;
   targets_due: number;
+  /** Including those that were met late. */
   targets_met: number;
+  targets_late: number;
+  targets_unconfirmed: number;
+  done_late: number;
+  done_unconfirmed: number;
 };
 
 // prettier-ignore
@@ -276,11 +305,14 @@ export type Figure = {
   kind?: Kind;
   status?: Status;
   reached?: boolean;
+  /** A wording, or the name of a source of funding. */
+  text?: Text;
+  committed?: boolean;
 };
 
 // prettier-ignore
 export type Difference = {
-  is: 'objective-added' | 'objective-dropped' | 'project-added' | 'project-dropped' | 'cost' | 'deadline' | 'indicator-added' | 'indicator-removed' | 'measure' | 'baseline' | 'target' | 'reading' | 'status' | 'spent' | 'committed';
+  is: 'objective-added' | 'objective-dropped' | 'project-added' | 'project-dropped' | 'cost' | 'deadline' | 'indicator-added' | 'indicator-removed' | 'measure' | 'baseline' | 'target' | 'reading' | 'status' | 'spent' | 'committed' | 'field' | 'translation' | 'funding';
   subject: string;
   number: string;
   title: Text;
@@ -294,7 +326,14 @@ export type Difference = {
     from: Day;
     reason: string;
     review?: RecordedDecision;
+    decided_by?: string;
   }>;
+  /** Of the kinds `field` and `translation`. An objective’s text counts as `what`. */
+  field?: FieldName;
+  /** Of a translation. */
+  language?: string;
+  /** The id of a source of funding. */
+  funding?: string;
 };
 
 // prettier-ignore
@@ -352,6 +391,18 @@ export type Limits = {
   changes: number;
 };
 
+/** Something that a funder may miss in the plan, and where. */
+// prettier-ignore
+export type Gap = {
+  name: string;
+  /** A funder notices it first. */
+  main: boolean;
+  sections: Array<{
+    id: string;
+    number?: string;
+  }>;
+};
+
 /** The response to GET …/register. */
 // prettier-ignore
 export type Register = {
@@ -380,6 +431,10 @@ export type Register = {
   /** Always the latest, whichever plan was asked for. Empty for a viewer. */
   fields: Array<SavedField>;
   decisions: Array<RecordedDecision>;
+  /** The fields whose changes are revisions once the plan is approved. */
+  commitments: Array<FieldName>;
+  /** The main gaps come first. */
+  gaps: Array<Gap>;
 };
 
 /** What a review decided about a project. Only a new project has `answers`. */
@@ -412,4 +467,8 @@ export type RecordedDecision = {
   accepted: boolean;
   reason: string;
   entry: number;
+  withdrawn?: {
+    at: number;
+    reason: string;
+  };
 };
