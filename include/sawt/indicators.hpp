@@ -14,7 +14,18 @@ namespace sawt {
 
 // A reading is the value now, the total since the start, or whether the milestone was reached.
 enum class indicator_kind : std::uint8_t { level, total, milestone };
-enum class target_bound : std::uint8_t { at_least, at_most, more_than, less_than };
+
+// It is `unknown` if the baseline equals the target, and nobody has said whether higher or lower is better.
+enum class target_bound : std::uint8_t { at_least, at_most, more_than, less_than, unknown };
+
+// `unconfirmed` means that it was first reported after its deadline, and that nothing shows it to be late.
+enum class deadline_timing : std::uint8_t { on_time, late, unconfirmed };
+
+// When a target was met or a project was done.
+struct completion_record {
+    deadline_timing timing = deadline_timing::on_time;
+    std::string by{};  // the month or day of the first report that shows it
+};
 
 enum class indicator_verdict : std::uint8_t {
     none,     // there is no target, or it is in words that nobody has compared with a reading
@@ -29,6 +40,7 @@ enum class indicator_verdict : std::uint8_t {
 // With hyphens, as in "at-least".
 std::string_view to_text(indicator_kind kind);
 std::string_view to_text(target_bound bound);
+std::string_view to_text(deadline_timing timing);
 std::string_view to_text(indicator_verdict verdict);
 
 // It has a number, words, both ("30", "of whom half are women") or only a date.
@@ -54,7 +66,8 @@ struct indicator_assessment {
     indicator_verdict verdict = indicator_verdict::none;
     std::optional<indicator_target> target{};  // the latest that is due, or else the next
     bool is_due = false;
-    std::optional<rational> progress{};  // from the baseline (0) to the last target (1)
+    std::optional<rational> progress{};             // from the baseline (0) to the last target (1)
+    std::optional<completion_record> completion{};  // of a dated target that is met
 };
 
 // What the approved version says about an indicator that was revised afterwards.
@@ -90,6 +103,7 @@ struct plan_indicator {
     indicator_assessment assessment{};
     bool is_approved = false;                      // it is in the approved version
     std::optional<approved_indicator> approved{};  // only if it differs
+    std::string approved_name{};                   // only if it was renamed since
 
     // How far the latest reading has come from the baseline (0) to the target (1), whichever is higher.
     std::optional<rational> progress() const;

@@ -70,8 +70,9 @@ struct number_style {
     std::string_view percent;  // after the number, with its space
     bool arabic_indic = false;
     std::string_view percent_before{};
-    bool is_lakh = false;     // above a thousand, digits are grouped in twos: 15,00,000
-    std::string_view zero{};  // the first of the language's ten digits; empty for ASCII
+    bool is_lakh = false;             // above a thousand, digits are grouped in twos: 15,00,000
+    std::string_view zero{};          // the first of the language's ten digits; empty for ASCII
+    bool groups_four_digits = false;  // 2,000 instead of 2000
 };
 
 // By the language's tag (locales.hpp). `arabic_indic_digits` is for Arabic only: others have the digits of CLDR.

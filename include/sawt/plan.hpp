@@ -104,6 +104,10 @@ struct plan_project {
     std::set<std::string> hidden_answers{};
     std::optional<approved_project> approved{};  // if it is in the approved version, and not as dropped
 
+    std::optional<completion_record> completion{};  // if it is done; against the approved deadline, if it has one
+    bool is_spending_final = false;  // it was dropped, or `spent` is from the day on which it was done or later
+    bool ignores_spending = false;   // in what it still needs, as reports with the earlier rules do
+
     // Whether it counts in the current total.
     bool is_active() const { return is_planned && status() != project_status::dropped; }
     bool is_overspent() const { return spent && cost && cost->upto && *spent > *cost->upto; }
@@ -113,6 +117,13 @@ struct plan_project {
 
 // Whether its month or day has passed while it is neither done nor dropped. `today` is local, as in "2028-03-15".
 bool is_overdue(const plan_project& project, std::string_view today);
+
+// Whether the month of its start has passed while it has not started.
+bool is_start_overdue(const plan_project& project, std::string_view today);
+
+// The first day on which each of these two is true; "" if it cannot become true.
+std::string overdue_from(const plan_project& project);
+std::string start_overdue_from(const plan_project& project);
 
 // The runoff in which the room chose an objective.
 struct plan_runoff {
@@ -187,8 +198,8 @@ struct plan_vision {
     std::uint64_t ballots = 0;
 };
 
-// Requested money counts as still needed. One project's surplus does not reduce what another needs. A dropped project
-// requests and needs nothing.
+// Requested money counts as still needed. One project's surplus does not reduce what another needs. What a project has
+// spent replaces its estimate where that is final or higher. A dropped project requests nothing.
 struct funding_status {
     rational committed{}, requested{}, surplus{};
     cost_band needed{};               // without an upper bound if a cost has none, or is unknown
@@ -208,6 +219,12 @@ struct plan_totals {
     // Indicators with a target that is due. Once there is a version, these count its targets, not revised or new ones.
     std::size_t targets_due = 0, targets_met = 0;
     std::size_t first_targets_due = 0, first_targets_met = 0;  // those of the first version, if there is a later one
+
+    // Of those that are met or done: how many were late, and how many were first reported after their deadline.
+    std::size_t targets_late = 0, targets_unconfirmed = 0, done_late = 0, done_unconfirmed = 0;
+    std::size_t first_targets_on_time = 0;
+
+    std::size_t targets_on_time() const { return targets_met - targets_late - targets_unconfirmed; }
 };
 
 // One side of a difference. It is empty if there was no value.
@@ -219,6 +236,8 @@ struct plan_figure {
     std::optional<indicator_kind> kind{};
     std::optional<project_status> status{};
     std::optional<bool> is_reached{};
+    local_text text{};  // a wording, or the name of a source of funding
+    std::optional<bool> is_committed{};
 
     friend bool operator==(const plan_figure&, const plan_figure&) = default;
 };
@@ -229,12 +248,14 @@ struct plan_cause {
     std::string from{};                         // the day from which it applies
     std::string reason{};                       // "" if none was given, or the reader may not see it
     std::optional<review_decision> decision{};  // if it is an accepted decision of a review
+    std::string decided_by{};                   // "" like `reason`
 };
 
 // A revision since the approval, or a correction to the figures of the previous report.
 struct plan_difference {
     // The figure of an added or dropped project is its cost, and that of an indicator is its last target. `measure` is
-    // an indicator's unit or kind. The last four occur only as corrections.
+    // an indicator's unit or kind. Those from `reading` to `committed` occur only as corrections. `field` is any
+    // commitment that has no kind of its own.
     enum class kind : std::uint8_t {
         objective_added,
         objective_dropped,
@@ -250,7 +271,10 @@ struct plan_difference {
         reading,
         status,
         spent,
-        committed
+        committed,
+        field,
+        translation,
+        funding
     };
     kind is = kind::cost;
     std::string subject{};
@@ -262,6 +286,9 @@ struct plan_difference {
     bool is_by_room = false;           // it follows from a vote or group work, not from the organisers
     std::vector<plan_cause> causes{};  // oldest first; empty if it is by this workshop's own votes
     bool is_confidential = false;      // a baseline that is withheld from the public
+    std::string field{};     // its name in the register, for `field` and `translation`; an objective's text is `what`
+    std::string language{};  // of a translation
+    std::string funding{};   // the id of a source of funding
 };
 
 // With hyphens, as in "project-added".
@@ -281,8 +308,12 @@ struct plan_period {
     std::string from{}, to{};  // `from` is "" if there is neither an earlier report nor an approval
     std::string narrative{};
     std::optional<issued_report> issued{}, previous{};
-    std::vector<plan_difference> corrections{};  // made after `previous` was issued, to what it reported
-    std::vector<issued_report> withdrawn{};      // by then, and not yet covered by `previous`
+    std::vector<plan_difference> corrections{};   // made after `previous` was issued, to what it reported
+    std::vector<issued_report> withdrawn{};       // by then, and not yet covered by `previous`
+    std::vector<plan_difference> lost_funding{};  // that `previous` reported as committed
+
+    // Of a report with the earlier rules, if counting what was spent gives another figure than it printed.
+    std::optional<cost_band> needed_with_spending{};
 };
 
 struct strategy_plan {

@@ -28,6 +28,10 @@ struct plan_issue {
     std::int64_t utc_offset = 0;  // in seconds, of whoever recorded it
     std::optional<plan_withdrawal> withdrawn{};
 
+    // It was recorded by release 0.7.0, which reported neither lateness nor every change, and ignored spending in
+    // what is still needed.
+    bool has_earlier_rules = false;
+
     bool is_valid_at(entry_number last) const {
         return recorded_entry <= last && (!withdrawn || withdrawn->entry > last);
     }
@@ -68,7 +72,9 @@ struct review_decision {
 
     // Of the project, in strategy_plan::decisions.
     std::string number{};
-    local_text title{};
+    local_text title{};  // as it was on the day of the vote
+
+    std::optional<plan_withdrawal> withdrawn{};  // by the organisers, which undid its effect on the plan
 };
 
 }  // namespace sawt

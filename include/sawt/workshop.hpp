@@ -224,6 +224,7 @@ struct amendment {
     std::uint64_t ballots = 0;  // that it had by then
     bool changes_meaning = false;
     bool is_before_hidden = false, is_after_hidden = false;  // readers must not be shown that wording
+    bool is_after_close = false;                             // the vote was not open
 };
 
 struct item_state {

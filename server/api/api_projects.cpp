@@ -44,8 +44,9 @@ nlohmann::json project_heading(const room_host& host, const room_host::label& na
     return heading;
 }
 
-std::string projects_body(const std::vector<project_collection::entry>& entries, bool keeps_empty) {
-    std::string body = R"({"workshops":[)";
+std::string projects_body(
+    const std::vector<project_collection::entry>& entries, bool keeps_empty, const std::string& today) {
+    std::string body = R"({"today":")" + today + R"(","workshops":[)";
     for (const project_collection::entry& one : entries) {
         const bool has_projects = one.list && !one.list->empty();
         if (one.list && !has_projects && !keeps_empty) continue;
@@ -102,8 +103,11 @@ void api::list_projects(const net::request& asked, room_host* host, const answer
         const auto collection = std::make_shared<project_collection>(std::move(entries),
             [&rooms = rooms_, done, is_single = only != nullptr](std::vector<project_collection::entry> all) {
                 if (rooms.is_ending()) return;
-                rooms.make_list(
-                    [done, is_single, all = std::move(all)] { done(json_response(projects_body(all, is_single))); });
+                rooms.make_list([done, is_single, all = std::move(all)] {
+                    const utc_seconds now = calendar_time();
+                    done(json_response(
+                        projects_body(all, is_single, planning::day_at(now, platform::local_offset(now)))));
+                });
             });
         const bool is_viewer = caller->role == workspaces::access_role::viewer;
         for (std::size_t i = 0; i < hosts.size(); ++i)

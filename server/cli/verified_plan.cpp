@@ -21,7 +21,7 @@ void print_plan_issue(std::ostream& to, const plan_issue& issue, const issued_to
     if (!plan.is_version)
         to << "    Done: " << totals.done
            << "; spent: " << (totals.spent ? exporting::money_text(in, *totals.spent, money) : "not recorded")
-           << "; targets met: " << totals.targets_met << " of " << totals.targets_due << " due\n";
+           << "; targets met: " << totals.targets_met << " of " << totals.targets_due << " due, on time or late\n";
     if (issue.entry > proven)
         to << "    Not verified: no key, checkpoint or check code that you gave covers it.\n";
     else if (issue.recorded_entry > proven)

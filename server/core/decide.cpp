@@ -199,6 +199,7 @@ decision decide(const workshop& state, const actor& who, const act_request& aske
         done.body = with_ids(state, done.body, "", random);
     if (done.what == deed::replace) done.body = with_ids(state, done.body, done.item, random);
     if (done.what == deed::reset) done.body = items_after_reset(state, random);
+    if (done.what == deed::plan_register) done.set = planning::with_reporting_rules(done.set);
     if (auto why = done.what == deed::plan_register ? planning::check_register_on_arrival(done, now) : std::nullopt)
         return *std::move(why);
     if (auto why = disclosure::check_command(state, done)) return *std::move(why);

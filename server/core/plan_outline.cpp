@@ -1,6 +1,7 @@
 #include "server/core/plan_outline.hpp"
 
 #include "server/record/counting/exact_json.hpp"
+#include "server/record/plan/project_list.hpp"
 #include "server/record/results/plan_json.hpp"
 
 #include <sawt/plan.hpp>
@@ -26,20 +27,15 @@ void add_progress(json& to, const std::string& target, const plan_details& detai
         if (const auto share = one.progress()) to[target + ":indicator/" + one.id] = exact_json(*share);
 }
 
-json answer_json(const plan_project& of, const std::string& question, const std::string& answer) {
-    local_text text{{{"", answer}}};
-    if (const auto found = of.translations.find(question); found != of.translations.end())
-        text.by_language.insert(text.by_language.end(), found->second.begin(), found->second.end());
-    return to_json(text);
-}
-
-json project_json(const plan_project& one) {
-    json project{{"target", content_target(one)}, {"number", one.number}, {"text", answer_json(one, "what", one.what)},
-        {"funding", funding_json(funding_of(one))}};
-    if (!one.sign.empty()) project["sign"] = answer_json(one, "sign", one.sign);
-    if (!one.lead.empty()) project["lead"] = answer_json(one, "lead", one.lead);
-    if (!one.by.empty()) project["by"] = one.by;
-    if (one.cost) project["cost"] = cost_json(*one.cost);
+json project_outline(const plan_project& one) {
+    using planning::answer_text, planning::property;
+    const json whole = project_json(one);
+    json project{{"target", content_target(one)}, {"number", one.number},
+        {"text", to_json(answer_text(one, property::what))}, {"funding", funding_json(funding_of(one))}};
+    if (whole.contains("sign")) project["sign"] = to_json(answer_text(one, property::sign));
+    if (whole.contains("lead")) project["lead"] = to_json(answer_text(one, property::lead));
+    for (const char* name : {"by", "cost"})
+        if (whole.contains(name)) project[name] = whole[name];
     return project;
 }
 
@@ -87,7 +83,7 @@ std::string plan_outline(const disclosure::visible_workshop& of) {
         outline::add_progress(view["progress"], content_target(one), one.details);
         for (const plan_project& project : one.projects) {
             if (!project.is_planned) continue;
-            objective["projects"].push_back(outline::project_json(project));
+            objective["projects"].push_back(outline::project_outline(project));
             outline::add_progress(view["progress"], content_target(project), project.details);
         }
         view["objectives"].push_back(std::move(objective));

@@ -47,16 +47,16 @@ std::string projects_frames(const visible_workshop& of) {
     return list.empty() ? list : list + "]";
 }
 
+void add_workshop_translations(const visible_workshop& of, plan_project& project) {
+    for (const auto& [field, member] : planning::text_answers)
+        for (const auto& [language, text] : of.with_translations(planning::answer_text(project, field)).by_language)
+            if (!language.empty()) project.translations[std::string(planning::rule_of(field).name)][language] = text;
+}
+
 json projected_plan(const visible_workshop& of) {
     const auto view_of = [&](const plan_query& query) {
         strategy_plan plan = of.plan(query);
-        // What the organisers wrote in Plan is translated by its wording.
-        planning::for_each_project(plan, [&](plan_project& one) {
-            for (const auto& [field, member] : planning::text_answers)
-                for (const auto& [language, text] : of.with_translations(planning::answer_text(one, field)).by_language)
-                    if (!language.empty())
-                        one.translations[std::string(planning::rule_of(field).name)][language] = text;
-        });
+        planning::for_each_project(plan, [&](plan_project& one) { add_workshop_translations(of, one); });
         return to_json(plan, false);
     };
     json view = view_of({});

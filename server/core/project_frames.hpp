@@ -20,6 +20,9 @@ std::string table_edits(const disclosure::sheet_edits& edits);
 // The `sheet` message, for the phones at a table; "" while its sheet is untouched.
 std::string sheet_frame(const disclosure::visible_voter& of, const std::string& item, const std::string& table);
 
+// What the organisers wrote in Plan is translated by its wording.
+void add_workshop_translations(const disclosure::visible_workshop& of, plan_project& project);
+
 // The plan as the projector draws it. While it shows the plan as adopted, that plan is the member `adopted`.
 nlohmann::json projected_plan(const disclosure::visible_workshop& of);
 

@@ -1,5 +1,6 @@
 #include "server/core/project_list.hpp"
 
+#include "server/core/project_frames.hpp"
 #include "server/record/counting/exact_json.hpp"
 #include "server/record/results/plan_json.hpp"
 #include "server/record/state/project_progress.hpp"
@@ -14,31 +15,16 @@ namespace {
 
 using nlohmann::json;
 
-json project_row(const disclosure::visible_workshop& of, const plan_project& one, const std::string& money) {
-    std::vector<project_update> timeline = one.timeline;
-    for (project_update& step : timeline)
+json project_row(const disclosure::visible_workshop& of, plan_project one, const std::string& money) {
+    for (project_update& step : one.timeline)
         if (!step.news.empty()) step.news = of.with_translations(std::move(step.news));
-    json row{{"item", one.item}, {"round", one.round}, {"id", one.id}, {"status", to_text(one.status())},
-        {"timeline", timeline_json(timeline)}};
-    for (const auto& [name, answer] : {std::pair{"what", &one.what}, {"lead", &one.lead}, {"step", &one.step}}) {
-        if (answer->empty()) continue;
-        local_text text{{{"", *answer}}};
-        if (const auto found = one.translations.find(name); found != one.translations.end())
-            text.by_language.insert(text.by_language.end(), found->second.begin(), found->second.end());
-        row[name] = *answer;
-        for (const auto& [lang, words] : of.with_translations(std::move(text)).by_language)
-            if (!lang.empty()) row["translations"][name][lang] = words;
-    }
-    if (!one.number.empty()) row["number"] = one.number;
-    if (!one.by.empty()) row["by"] = one.by;
-    if (one.adopted_by) row["adopted_by"] = *one.adopted_by;
-    if (one.cost) row["cost"] = cost_json(*one.cost);
-    add_register_members(row, one);
+    add_workshop_translations(of, one);
+    for (const char* question : {"with", "sign"}) one.translations.erase(question);
+    json row = project_json(one);
+    for (const char* name : {"table", "with", "sign", "chosen", "planned", "votes", "helpers"}) row.erase(name);
+    row.update({{"round", one.round}, {"status", to_text(one.status())}, {"timeline", timeline_json(one.timeline)}});
     if (one.is_overspent()) row["overspent"] = true;
-    if (const auto& funding = one.funding; funding && one.is_chosen) {
-        row["funding"] = {{"amount", exact_json(funding->amount)}, {"money", funding->money}};
-        if (funding->money != money) row["funding"]["in_other_currency"] = true;
-    }
+    if (row.contains("funding") && row["funding"]["money"] != money) row["funding"]["in_other_currency"] = true;
     if (one.spent) row["spent"] = *one.spent;
     if (one.edit_base) row["base"] = *one.edit_base;
     return row;

@@ -2,9 +2,11 @@
 
 #include "server/core/plan_outline.hpp"
 #include "server/record/plan/dates.hpp"
+#include "server/record/plan/gaps.hpp"
 #include "server/record/plan/project_list.hpp"
 #include "server/record/plan/reviews.hpp"
 #include "server/record/plan/room_plans.hpp"
+#include "server/record/results/plan_json.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -31,6 +33,9 @@ public:
             {"languages", of_.heading().languages}, {"totals", view(plan_.totals)}, {"version", view(plan_.version)},
             {"revisions", view(plan_.revisions)}, {"period", view(plan_.period)}, {"versions", view(all_.versions)},
             {"reports", view(all_.reports)}, {"detached", detached()}, {"decisions", view(plan_.decisions)}});
+        all["gaps"] = view(planning::gaps_in(plan_));
+        for (const planning::property field : planning::commitment_fields())
+            all["commitments"].push_back(planning::rule_of(field).name);
         all["limits"] = {{"line", plan_line_max}, {"sentence", plan_sentence_max}, {"text", plan_text_max},
             {"paragraph", plan_paragraph_max}, {"news", planning::news_max}, {"rows", plan_rows_max},
             {"targets", planning::targets_max}, {"dates", planning::dates_max},
@@ -55,9 +60,16 @@ private:
     std::string content_digest(json content) const {
         prune(content,
             {"readings", "latest", "assessment", "in_version", "approved", "status", "overdue", "spent", "overspent",
-                "updates", "concerns", "published", "committed_on"});
-        planning::for_each_project(
-            plan_, [&](const plan_project& one) { content["active"].push_back(one.is_active()); });
+                "updates", "concerns", "published", "committed_on", "start_overdue", "completion", "needs_direction",
+                "doubtful_from", "doubtful_upto"});
+        std::map<std::string, json> estimated_funding;
+        planning::for_each_project(plan_, [&](plan_project one) {
+            content["active"].push_back(one.is_active());
+            one.ignores_spending = true;
+            prune(estimated_funding[one.subject] = view(funding_of(one)), {});
+        });
+        for (json& objective : content["objectives"])
+            for (json& project : objective["projects"]) project["funding"] = estimated_funding[project["id"]];
         content.update(
             {{"people", plan_.attendance.people}, {"chapters", plan_.added.chapters}, {"slides", plan_.added.slides}});
         return short_code(sha256(content.dump()));
@@ -93,6 +105,19 @@ private:
 
     json view(const cost_band& cost) const { return {{"above", view(cost.above)}, {"upto", view(cost.upto)}}; }
 
+    static json view(const completion_record& one) { return completion_json(one); }
+
+    // The layout has no name for an unknown direction, which `needs_direction` gives.
+    static json view(target_bound bound) {
+        return to_text(bound == target_bound::unknown ? target_bound::at_least : bound);
+    }
+
+    static json view(const planning::plan_gap& gap) {
+        json sections = json::array();
+        for (const auto& one : gap.sections) sections.push_back({{"id", one.id}, {"number", unless_empty(one.number)}});
+        return {{"name", gap.name}, {"main", gap.is_main}, {"sections", std::move(sections)}};
+    }
+
     json view(const indicator_target& one) const {
         return {{"id", one.id}, {"date", one.date}, {"words", one.words}, {"value", view(one.value)}};
     }
@@ -105,22 +130,34 @@ private:
 
     json view(const indicator_assessment& one) const {
         return {{"verdict", to_text(one.verdict)}, {"due", one.is_due}, {"target", view(one.target)},
+            {"completion", view(one.completion)},
             {"percent", one.progress ? json(planning::decimal_text(to_percent(*one.progress))) : json()}};
     }
 
     json view(const approved_indicator& one) const {
-        return {{"unit", one.unit}, {"bound", to_text(one.bound)}, {"baseline", view(one.baseline)},
+        return {{"unit", one.unit}, {"bound", view(one.bound)}, {"baseline", view(one.baseline)},
             {"baseline_words", one.baseline_words}, {"targets", view(one.targets)},
             {"assessment", view(one.assessment)}};
     }
 
     json view(const plan_indicator& one) const {
-        return {{"id", one.id}, {"name", translated(one.name)}, {"unit", translated(one.unit)}, {"source", one.source},
-            {"kind", to_text(one.kind)}, {"bound", to_text(one.bound)}, {"baseline", view(one.baseline)},
-            {"baseline_words", one.baseline_words}, {"baseline_date", one.baseline_date},
-            {"targets", view(one.targets)}, {"readings", view(one.records)}, {"latest", view(one.latest)},
-            {"assessment", view(one.assessment)}, {"in_version", one.is_approved},
-            {"confidential", one.is_baseline_withheld ? json(true) : json()}, {"approved", view(one.approved)}};
+        json indicator{{"id", one.id}, {"name", translated(one.name)}, {"unit", translated(one.unit)},
+            {"source", one.source}, {"kind", to_text(one.kind)}, {"bound", view(one.bound)},
+            {"baseline", view(one.baseline)}, {"baseline_words", one.baseline_words},
+            {"baseline_date", one.baseline_date}, {"targets", view(one.targets)}, {"readings", view(one.records)},
+            {"latest", view(one.latest)}, {"assessment", view(one.assessment)}, {"in_version", one.is_approved},
+            {"confidential", one.is_baseline_withheld ? json(true) : json()}, {"approved", view(one.approved)},
+            {"needs_direction", one.bound == target_bound::unknown}};
+        add_doubtful_reading(indicator, one);
+        return indicator;
+    }
+
+    // A reading that covers twice the planned distance is probably mistyped.
+    static void add_doubtful_reading(json& to, const plan_indicator& one) {
+        const bool is_ceiling = one.bound == target_bound::at_most || one.bound == target_bound::less_than;
+        if (!one.target || (!one.baseline && is_ceiling)) return;
+        const rational planned = *one.target - one.baseline.value_or(0);
+        if (planned != 0) to[planned > 0 ? "doubtful_from" : "doubtful_upto"] = view(rational(*one.target + planned));
     }
 
     static json view(const funding_source& one) {
@@ -154,6 +191,7 @@ private:
                 {"cost", view(one.cost)}, {"changed", one.changed_answers}, {"hidden", one.hidden_answers},
                 {"room", view(approved_project{one.room_cost, one.room_by})}, {"approved", view(one.approved)},
                 {"status", to_text(one.status())}, {"overdue", one.is_planned && is_overdue(one, plan_.running_day)},
+                {"start_overdue", is_start_overdue(one, plan_.running_day)}, {"completion", view(one.completion)},
                 {"spent", one.spent ? json(std::to_string(*one.spent)) : json()}, {"overspent", one.is_overspent()},
                 {"updates", view(one.timeline)}, {"sources", view(one.details.funding)},
                 {"funding", view(funding_of(one))}});
@@ -196,35 +234,46 @@ private:
         return {{"cost", view(one.cost)}, {"approved_cost", view(one.approved_cost)}, {"spent", view(one.spent)},
             {"spent_on_dropped", view(one.spent_on_dropped)}, {"funding", view(one.funding)},
             {"projects", one.projects}, {"uncosted", one.uncosted}, {"done", one.done}, {"overdue", one.overdue},
-            {"targets_due", one.targets_due}, {"targets_met", one.targets_met}};
+            {"targets_due", one.targets_due}, {"targets_met", one.targets_met}, {"targets_late", one.targets_late},
+            {"targets_unconfirmed", one.targets_unconfirmed}, {"done_late", one.done_late},
+            {"done_unconfirmed", one.done_unconfirmed}};
     }
 
     json view(const plan_figure& one) const {
         return {{"amount", view(one.amount)}, {"number", view(one.number)}, {"unit", unless_empty(one.unit)},
             {"words", unless_empty(one.words)}, {"date", unless_empty(one.date)}, {"bound", named(one.bound)},
-            {"kind", named(one.kind)}, {"status", named(one.status)}, {"reached", flag(one.is_reached)}};
+            {"kind", named(one.kind)}, {"status", named(one.status)}, {"reached", flag(one.is_reached)},
+            {"text", one.text.empty() ? json() : view(one.text)}, {"committed", flag(one.is_committed)}};
     }
 
-    static json view(const review_decision& one) {
+    static json withdrawal_view(const std::optional<plan_withdrawal>& one, entry_number until) {
+        return one && one->entry <= until ? json{{"at", one->at * 1000}, {"reason", one->reason}} : json();
+    }
+
+    json view(const review_decision& one) const {
         return {{"decision", planning::decision_json(one)}, {"outcome", to_text(one.outcome)},
-            {"accepted", one.is_accepted}, {"reason", one.reason}, {"entry", one.entry}};
+            {"accepted", one.is_accepted}, {"reason", one.reason}, {"entry", one.entry},
+            {"withdrawn", withdrawal_view(one.withdrawn, plan_.entry)}};
     }
 
     json view(const plan_cause& one) const {
-        return {{"entry", one.entry}, {"from", one.from}, {"reason", one.reason}, {"review", view(one.decision)}};
+        return {{"entry", one.entry}, {"from", one.from}, {"reason", one.reason}, {"review", view(one.decision)},
+            {"decided_by", unless_empty(one.decided_by)}};
     }
 
     json view(const plan_difference& one) const {
         return {{"is", to_text(one.is)}, {"subject", one.subject}, {"number", one.number}, {"title", view(one.title)},
             {"indicator", unless_empty(one.indicator)},
             {"indicator_name", one.indicator.empty() ? json() : view(one.indicator_name)}, {"before", view(one.before)},
-            {"after", view(one.after)}, {"by_room", one.is_by_room}, {"causes", view(one.causes)}};
+            {"after", view(one.after)}, {"by_room", one.is_by_room}, {"causes", view(one.causes)},
+            {"field", unless_empty(one.field)}, {"language", unless_empty(one.language)},
+            {"funding", unless_empty(one.funding)}};
     }
 
     static json with_issue(const plan_issue& one, json own) {
         own.update(
             {{"number", one.number}, {"entry", one.entry}, {"check", one.check}, {"recorded", one.recorded_at * 1000}});
-        if (one.withdrawn) own["withdrawn"] = {{"at", one.withdrawn->at * 1000}, {"reason", one.withdrawn->reason}};
+        own["withdrawn"] = withdrawal_view(one.withdrawn, std::numeric_limits<entry_number>::max());
         return own;
     }
 

@@ -62,7 +62,11 @@ bool sees_plan_content(const workshop& state, audience who) {
 void remove_unpublished_reasons(strategy_plan& plan) {
     const auto clear = [](std::vector<plan_difference>& revisions) {
         for (plan_difference& one : revisions)
-            for (plan_cause& cause : one.causes) cause.reason.clear();
+            for (plan_cause& cause : one.causes) {
+                cause.reason.clear();
+                cause.decided_by.clear();
+                if (cause.decision) cause.decision->withdrawn.reset();
+            }
     };
     clear(plan.revisions);
     for (version_summary& one : plan.versions) {
@@ -70,7 +74,10 @@ void remove_unpublished_reasons(strategy_plan& plan) {
         if (one.version.withdrawn) one.version.withdrawn->reason.clear();
     }
     if (plan.version && plan.version->withdrawn) plan.version->withdrawn->reason.clear();
-    for (review_decision& one : plan.decisions) one.reason.clear();
+    for (review_decision& one : plan.decisions) {
+        one.reason.clear();
+        if (one.withdrawn) one.withdrawn->reason.clear();
+    }
     plan.period.reset();
 }
 

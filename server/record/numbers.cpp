@@ -146,7 +146,7 @@ std::string written(const decimal& number, const number_style& style) {
     for (std::size_t i = 0; i < number.whole.size(); ++i) {
         const std::size_t left = number.whole.size() - i;
         const bool starts_group = style.is_lakh ? left > 1 && left % 2 == 1 : left % 3 == 0;
-        if (i > 0 && starts_group && number.whole.size() > 4) text += style.thousands;
+        if (i > 0 && starts_group && (style.groups_four_digits || number.whole.size() > 4)) text += style.thousands;
         text += number.whole[i];
     }
     if (!number.part.empty()) text.append(style.point).append(number.part);

@@ -6,7 +6,7 @@ import { officialRound } from './commands.js';
 import { mistypedIn } from './limits.js';
 import { exact } from './numbers.js';
 import { ballotsOf, handsOf, keptBallots, papersOf, rulesIn, spoiledIn } from './round.js';
-import { replacementsIn } from './wordings.js';
+import { isUnseenByVoters, replacementsIn } from './wordings.js';
 
 /** @typedef {import('./replay.js').Context} Context */
 /** @typedef {import('./replay.js').Item} Item */
@@ -53,6 +53,7 @@ function* wordingNotices(context, item, round) {
   const kinds = new Set();
   for (const edit of item.edits.filter((one) => one.round >= round.round))
     for (const { kind, before, after } of replacementsIn(edit, context.languages[0])) {
+      if (kind === 'earlier-translation' && isUnseenByVoters(before, edit, item.edits)) continue;
       const n = edit.round === round.round ? edit.ballots : keptBallots(round);
       kinds.add(kind);
       const a = { text: edit.is_before_hidden ? HIDDEN_MARK : before },

@@ -11,6 +11,7 @@ import { termOf } from './methods/count.js';
  * @property {number} round the last round that had ballots
  * @property {number} ballots in that round at the time
  * @property {boolean} changes_meaning the facilitator said so
+ * @property {boolean} is_after_close the vote was not open
  * @property {boolean} [is_before_hidden] readers are not shown that wording
  * @property {boolean} [is_after_hidden]
  */
@@ -62,4 +63,15 @@ export function replacementsIn(edit, first_language) {
       if (differsOnlyInSpelling(before, after)) return { kind: 'spelling', before, after };
       return { kind: is_translation ? 'earlier-translation' : 'earlier-wording', before, after };
     });
+}
+
+/**
+ * Whether an earlier edit introduced the wording, with voting closed from then until this edit.
+ * @param {string} wording @param {Edit} edit @param {Edit[]} all the item's edits
+ */
+export function isUnseenByVoters(wording, edit, all) {
+  const has = (/** @type {T} */ text) => byLanguage(text).some(([, one]) => one === wording),
+    first = all.find((one) => one.option === edit.option && (has(one.before) || has(one.after)));
+  if (!first || has(first.before)) return false;
+  return first.is_after_close && edit.is_after_close && first.round === edit.round && first.ballots === edit.ballots;
 }

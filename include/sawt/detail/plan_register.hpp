@@ -28,6 +28,7 @@ struct change_source {
     utc_seconds at = 0;
     std::string from{};  // the day from which they apply; "" for the day of `at`
     std::string reason{};
+    std::string decided_by{};
 };
 
 struct plan_change {
@@ -64,6 +65,9 @@ struct plan_register {
     std::vector<room_plan> room_plans;
     room_plan current_run;
     std::vector<std::pair<entry_number, utc_seconds>> edits;  // every entry that changed `subjects`
+
+    // The workshop's translations by their original wording, at each entry that recorded a version or report.
+    std::map<entry_number, std::shared_ptr<const std::map<std::string, local_text, std::less<>>>> issued_translations;
 
     plan_fields released_fields;  // derived from `subjects`
 };

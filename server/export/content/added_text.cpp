@@ -23,6 +23,8 @@ bool take_list_mark(std::string& line) {
     return false;
 }
 
+}  // namespace
+
 void translate_lines(const voice& in, std::string& text) {
     std::vector<std::string> lines;
     std::istringstream all(text);
@@ -35,6 +37,8 @@ void translate_lines(const voice& in, std::string& text) {
     text = joined(lines, "\n");
 }
 
+namespace {
+
 template <class Indicator> void translate_measure(const voice& in, Indicator& of) {
     translate_lines(in, of.unit);
     of.baseline_words = in.translation(of.baseline_words);
@@ -46,7 +50,7 @@ void translate_details(const voice& in, plan_details& details, const std::string
     translate_lines(in, details.description);
     translate_lines(in, details.risks);
     for (plan_indicator& one : details.indicators) {
-        for (std::string* text : {&one.name, &one.source}) translate_lines(in, *text);
+        for (std::string* text : {&one.name, &one.source, &one.approved_name}) translate_lines(in, *text);
         translate_measure(in, one);
         if (one.approved) translate_measure(in, *one.approved);
         for (indicator_record& record : one.records) record.note = in.translation(record.note);

@@ -1,6 +1,7 @@
 // The notes beside a value that differs from the approved one, or from the room's.
 #include "server/export/content/plan_changes.hpp"
 
+#include "server/export/content/plan_progress.hpp"
 #include "server/export/content/strategy_parts.hpp"
 #include "server/export/html.hpp"
 #include "server/export/words.hpp"
@@ -43,8 +44,10 @@ std::string first_total_note(const voice& in, const strategy_plan& plan) {
 
 std::string first_targets_note(const voice& in, const strategy_plan& plan) {
     if (plan.totals.first_targets_due == 0) return {};
+    const std::size_t met =
+        keeps_issued_figures(plan) ? plan.totals.first_targets_met : plan.totals.first_targets_on_time;
     return in(words::pair, version_label(in, plan.versions.front().version),
-        in(words::n_of_m, in.number(plan.totals.first_targets_met), in.number(plan.totals.first_targets_due)));
+        in(words::n_of_m, in.number(met), in.number(plan.totals.first_targets_due)));
 }
 
 std::string cost_note(const voice& in, const plan_project& of, const std::string& money) {
@@ -94,6 +97,13 @@ std::string review_projects_text(const voice& in, const strategy_plan& plan) {
     for (const plan_project* one : planned_projects(plan))
         if (is_from_review(*one)) numbers.push_back(in.digits(one->number));
     return numbers.empty() ? "" : in(words::review_projects, joined(numbers, in(words::and_)));
+}
+
+std::string dropped_projects_text(const voice& in, const strategy_plan& plan) {
+    std::vector<std::string> numbers;
+    for (const plan_project* one : planned_projects(plan))
+        if (!one->is_active()) numbers.push_back(in.digits(one->number));
+    return numbers.empty() ? "" : in(words::summary_dropped, joined(numbers, in(words::and_)));
 }
 
 bool has_rooms_projects(const strategy_plan& plan) {

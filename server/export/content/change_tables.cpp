@@ -10,10 +10,24 @@
 #include "server/export/content/sheet_text.hpp"
 
 #include <algorithm>
+#include <map>
 
 namespace sawt::exporting {
 
 namespace {
+
+// A field that has no label of its own keeps its name in the register.
+std::string field_label(const voice& in, const plan_difference& of) {
+    static const std::map<std::string_view, word> labels{{"vision", words::vision}, {"start", words::period},
+        {"end", words::period}, {"background", words::background}, {"governance", words::governance},
+        {"description", words::description}, {"risks", words::risks}, {"what", words::change_name},
+        {"lead", words::plan_lead}, {"with", words::plan_with}, {"step", words::plan_first_step},
+        {"sign", words::plan_sign}, {"name", words::change_name}, {"source", words::indicator_source},
+        {"unit", words::indicator_unit}, {"baseline_words", words::indicator_baseline},
+        {"target_words", words::indicator_target}};
+    const auto found = labels.find(of.field);
+    return found == labels.end() ? of.field : std::string(in(found->second));
+}
 
 std::string change_name(const voice& in, const plan_difference& of) {
     using kind = plan_difference::kind;
@@ -34,29 +48,56 @@ std::string change_name(const voice& in, const plan_difference& of) {
         case kind::reading: return name(words::reading_value);
         case kind::status: return name(words::report_status);
         case kind::spent: return name(words::spending_so_far);
+        case kind::field: return field_label(in, of);
+        case kind::translation:
+            return in(words::pair, in(words::change_translation, isolated(of.language)), field_label(in, of));
+        case kind::funding: return name(words::funding_sources);
         case kind::committed: break;
     }
     return name(words::funding_committed);
 }
 
-// A project's own translation of its title comes before the workshop's.
-template <class Change> std::string changed_title(const voice& in, const strategy_plan& plan, const Change& of) {
-    std::string title = in.text(of.title);
-    for_each_priority(plan, [&](const plan_objective& priority) {
-        for (const plan_project& one : priority.projects)
-            if (one.subject == of.subject && !one.what.empty()) title = one.what;
-    });
-    return title;
+// A text is quoted as it was at the time. Its own translation comes before the workshop's.
+std::string quoted_wording(const voice& in, const local_text& text) {
+    const auto& all = text.by_language;
+    if (all.empty()) return {};
+    if (!all.front().first.empty() ||
+        std::ranges::any_of(all, [&](const auto& one) { return one.first == in.language(); }))
+        return in.text(text);
+    std::string original = all.front().second;
+    translate_lines(in, original);
+    return original;
 }
 
-std::string changed_subject(const voice& in, const strategy_plan& plan, const plan_difference& of) {
-    const std::string title = changed_title(in, plan, of);
-    if (title.empty() && of.number.empty()) return std::string(in(words::framework_goal));
+// If the translations of both sides are the same, only the originals show the change.
+std::string changed_wording(const voice& in, const plan_figure& of, const plan_difference& change) {
+    const bool is_lost_in_translation = change.before.text.in("") != change.after.text.in("") &&
+        quoted_wording(in, change.before.text) == quoted_wording(in, change.after.text);
+    return is_lost_in_translation ? std::string(of.text.in("")) : quoted_wording(in, of.text);
+}
+
+std::string changed_subject(const voice& in, const plan_difference& of) {
+    const std::string title = quoted_wording(in, of.title);
+    if (title.empty() && of.number.empty())
+        return std::string(in(of.indicator.empty() ? words::document_strategy : words::framework_goal));
     return joined_nonempty({in.digits(of.number), isolated(title)}, " ");
+}
+
+strategy_cell changed_source(
+    const voice& in, const plan_figure& of, const plan_difference& change, const std::string& money) {
+    if (!of.amount) return plain_cell("–");
+    const std::string name = changed_wording(in, of, change);
+    return {in(words::pair, name.empty() ? std::string(in(words::funding_unnamed)) : isolated(name),
+                cost_text(in, *of.amount, money)),
+        std::string(in(of.is_committed.value_or(false) ? words::funding_committed : words::funding_requested))};
 }
 
 strategy_cell changed_figure(
     const voice& in, const plan_figure& of, const plan_difference& change, const std::string& money) {
+    if (change.is == plan_difference::kind::funding) return changed_source(in, of, change, money);
+    if (!of.text.empty()) return plain_cell(changed_wording(in, of, change));
+    if (change.field == "start") return plain_cell(or_dash(period_text(in, of.date, "")));
+    if (change.field == "end") return plain_cell(or_dash(period_text(in, "", of.date)));
     const bool is_measure = change.is == plan_difference::kind::measure;
     const std::string unit = in.translation(of.unit), date = month_or_year_text(in, of.date);
     std::vector<std::string> texts{known_cost_text(in, of.amount, money)};
@@ -87,21 +128,25 @@ std::pair<strategy_cell, strategy_cell> change_causes(const voice& in, const pla
         return {strategy_cell{std::string(in(words::review_participants)), due_text(in, vote.date)},
             votes.empty() ? plain_cell(check) : strategy_cell{in(words::pair, in(words::review_votes), votes), check}};
     }
-    std::vector<std::string> reasons;
+    std::vector<std::string> reasons, bodies;
     for (const plan_cause& one : of.causes) {
+        const std::string body = one.decided_by.empty() ? std::string(in(words::change_organisers))
+                                                        : without_directions(in.translation(one.decided_by));
+        if (std::ranges::count(bodies, body) == 0) bodies.push_back(body);
         if (one.reason.empty()) continue;
         const std::string reason = without_directions(in.translation(one.reason));
         const std::string line =
             one.from == of.causes.back().from ? reason : in(words::pair, due_text(in, one.from), isolated(reason));
         if (reasons.empty() || reasons.back() != line) reasons.push_back(line);
     }
-    const strategy_cell who{std::string(in(of.is_by_room ? words::people_joined : words::change_organisers)),
-        of.causes.empty() ? "" : period_text(in, of.causes.back().from, "")};
+    if (of.is_by_room || bodies.empty())
+        bodies = {std::string(in(of.is_by_room ? words::people_joined : words::change_organisers))};
+    const strategy_cell who{joined(bodies, "\n"), of.causes.empty() ? "" : period_text(in, of.causes.back().from, "")};
     return {who, plain_cell(or_dash(joined(reasons, "\n")))};
 }
 
 std::vector<strategy_cell> change_row(const voice& in, const strategy_plan& plan, const plan_difference& of) {
-    const std::string subject = changed_subject(in, plan, of), indicator = in.text(of.indicator_name);
+    const std::string subject = changed_subject(in, of), indicator = quoted_wording(in, of.indicator_name);
     return {plain_cell(change_name(in, of)),
         indicator.empty() ? plain_cell(subject) : strategy_cell{indicator, subject},
         changed_figure(in, of.before, of, plan.money), changed_figure(in, of.after, of, plan.money)};
@@ -121,6 +166,14 @@ strategy_part listed_revisions(
     return part;
 }
 
+strategy_cell organisers_answer(const voice& in, const review_decision& to) {
+    if (to.withdrawn)
+        return {
+            std::string(in(words::review_withdrawn)), without_directions(in.translation(to.withdrawn->reason)), true};
+    return {std::string(in(to.is_accepted ? words::review_accepted : words::review_declined)),
+        without_directions(in.translation(to.reason)), !to.is_accepted};
+}
+
 strategy_part review_decisions_part(const voice& in, const strategy_plan& plan) {
     constexpr std::array outcomes{
         words::review_continues, words::review_stops, words::review_starts, words::review_waits, words::review_joins};
@@ -129,11 +182,10 @@ strategy_part review_decisions_part(const voice& in, const strategy_plan& plan) 
             words::change_organisers},
         {6, 24, 22, 13, 15, 20});
     for (const review_decision& one : plan.decisions)
-        part.table.rows.push_back({plain_cell(or_dash(in.digits(one.number))), plain_cell(changed_title(in, plan, one)),
-            {std::string(in(outcomes.at(static_cast<std::size_t>(one.outcome)))), due_text(in, one.date)},
-            plain_cell(or_dash(review_votes_text(in, one))), plain_cell(one.check),
-            {std::string(in(one.is_accepted ? words::review_accepted : words::review_declined)),
-                without_directions(in.translation(one.reason)), !one.is_accepted}});
+        part.table.rows.push_back(
+            {plain_cell(or_dash(in.digits(one.number))), plain_cell(quoted_wording(in, one.title)),
+                {std::string(in(outcomes.at(static_cast<std::size_t>(one.outcome)))), due_text(in, one.date)},
+                plain_cell(or_dash(review_votes_text(in, one))), plain_cell(one.check), organisers_answer(in, one)});
     if (std::string text = declined_decisions_text(in, plan); !text.empty()) part.notes.push_back(std::move(text));
     if (std::ranges::count(plan.decisions, review_outcome::joins, &review_decision::outcome) > 0)
         part.notes.emplace_back(in(words::review_rule));
@@ -155,6 +207,7 @@ strategy_part approved_versions_part(const voice& in, const strategy_plan& plan)
 std::vector<const review_decision*> declined_decisions(const strategy_plan& plan) {
     std::vector<const review_decision*> all;
     for (const review_decision& one : plan.decisions) {
+        if (one.withdrawn) continue;
         std::erase_if(all, [&](const review_decision* earlier) { return earlier->subject == one.subject; });
         // What counts is the plan, because the organisers can accept a decision and reverse it later.
         const bool is_active = std::ranges::any_of(planned_projects(plan),
@@ -166,6 +219,27 @@ std::vector<const review_decision*> declined_decisions(const strategy_plan& plan
 
 }  // namespace
 
+std::string approved_title_note(const voice& in, const strategy_plan& plan, const plan_project& of) {
+    for (const plan_difference& one : plan.revisions)
+        if (one.is == plan_difference::kind::field && one.field == "what" && one.subject == of.subject && of.approved)
+            return approved_note(in, isolated(changed_wording(in, one.before, one)), "");
+    return {};
+}
+
+std::string lost_funding_text(const voice& in, const strategy_plan& plan, const plan_project& of) {
+    if (!plan.period || !plan.period->previous) return {};
+    std::vector<std::string> texts;
+    for (const plan_difference& one : plan.period->lost_funding) {
+        if (one.subject != of.subject) continue;
+        const bool is_committed = one.after.amount && one.after.is_committed.value_or(false);
+        texts.push_back(in(words::funding_lost, changed_source(in, one.before, one, plan.money).text,
+            money_text(in, is_committed ? one.after.amount->above : rational(0), plan.money)));
+        if (!one.causes.empty() && !one.causes.back().reason.empty())
+            texts.push_back(in(words::pair, in(words::reason), isolated(in.translation(one.causes.back().reason))));
+    }
+    return joined(texts, " · ");
+}
+
 std::string kept_against_review_note(const voice& in, const strategy_plan& plan, const plan_project& of) {
     for (const review_decision* one : declined_decisions(plan))
         if (one->subject == of.subject && one->outcome == review_outcome::stops && of.is_active())
@@ -176,7 +250,7 @@ std::string kept_against_review_note(const voice& in, const strategy_plan& plan,
 std::string declined_decisions_text(const voice& in, const strategy_plan& plan) {
     std::string titles;
     for (const review_decision* one : declined_decisions(plan))
-        titles.append(titles.empty() ? "" : in(words::and_)).append(quoted_name(in, changed_title(in, plan, *one)));
+        titles.append(titles.empty() ? "" : in(words::and_)).append(quoted_name(in, quoted_wording(in, one->title)));
     return titles.empty() ? "" : in(words::review_overruled, titles);
 }
 

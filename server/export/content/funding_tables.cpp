@@ -28,6 +28,19 @@ unsigned amount_decimals(const strategy_plan& plan) {
     return 0;
 }
 
+bool need_follows_spending(const plan_project& project) {
+    plan_project by_estimate = project;
+    by_estimate.ignores_spending = true;
+    const funding_status now = funding_of(project), estimated = funding_of(by_estimate);
+    return now.needed != estimated.needed || now.surplus != estimated.surplus;
+}
+
+void note_spending(const voice& in, const strategy_plan& plan, std::vector<std::string>& to) {
+    if (std::ranges::any_of(
+            planned_projects(plan), [](const plan_project* one) { return need_follows_spending(*one); }))
+        to.emplace_back(in(words::funding_follows_spending));
+}
+
 // The ends of the ranges have a column each, so that a reader can add them up.
 class budget_writer {
 public:
@@ -44,10 +57,14 @@ public:
     }
 
     void add_project(const plan_project& one) {
+        funding_status funding = funding_of(one);
+        if (!one.is_active()) funding.committed = 0;
         add_row(number_cell(in_, one).text, one.what,
             one.is_active() ? cost_cells(one.cost) : std::vector{plain_cell(in_(words::report_dropped))},
-            counted_cost_note(in_, one, ""),
-            one.is_active() ? funding_of(one) : funding_status{.needed = {0, rational(0)}});
+            counted_cost_note(in_, one, ""), funding);
+        if (!is_funded_ || !need_follows_spending(one)) return;
+        strategy_cell& needed = to_.rows.back().back();
+        needed = with_note(needed, in_(words::pair, in_(words::spending_so_far), amount(rational(*one.spent))));
     }
 
     void add_sum(std::string_view number, std::string_view name, const plan_totals& sum, const std::string& note = "") {
@@ -63,7 +80,7 @@ private:
         ++to_.amount_columns;
     }
 
-    std::string amount(const rational& value) const { return written(with_decimals(value, decimals_), in_.style()); }
+    std::string amount(const rational& value) const { return amount_text(in_, with_decimals(value, decimals_)); }
 
     std::vector<strategy_cell> cost_cells(const std::optional<cost_band>& cost) const {
         if (!cost) return {plain_cell(in_(words::funding_unknown))};
@@ -127,6 +144,7 @@ std::string funding_gap_text(const voice& in, const strategy_plan& plan) {
     const funding_status& total = plan.totals.funding;
     std::vector<std::string> sentences{in(words::funding_summary, money_text(in, total.committed, plan.money),
         still_needed_text(in, total.needed, plan.money))};
+    note_spending(in, plan, sentences);
     if (total.requested > 0) sentences.push_back(unrequested_sentence(in, plan));
     note_dropped_funding(in, plan, sentences);
     return joined_nonempty(std::move(sentences), " ");
@@ -136,7 +154,10 @@ bool is_listed(const plan_project& project, const funding_source& source) {
     return source.is_committed || project.is_active();
 }
 
+// A plan that has lost its only source still says what it needs.
 bool has_funding(const strategy_plan& plan) {
+    if (plan.period && !plan.period->lost_funding.empty()) return true;
+    if (std::ranges::count(plan.revisions, plan_difference::kind::funding, &plan_difference::is) > 0) return true;
     return std::ranges::any_of(
         planned_projects(plan), [](const plan_project* one) { return !one->details.funding.empty(); });
 }
@@ -164,6 +185,7 @@ strategy_part budget_part(const voice& in, const strategy_plan& plan, budget_row
     write.add_sum("", in(words::document_total), plan.totals, approved_total_note(in, plan, ""));
     if (plan.totals.uncosted > 0 || !plan.budgets.empty()) part.notes.push_back(total_text(in, plan));
     if (plan.totals.funding.requested > 0) part.notes.emplace_back(in(words::funding_requested_is));
+    if (has_funding(plan)) note_spending(in, plan, part.notes);
     if (plan.totals.funding.surplus > 0) part.notes.emplace_back(in(words::funding_surplus_is));
     note_dropped_funding(in, plan, part.notes);
     return part;
@@ -175,7 +197,7 @@ strategy_part funding_sources_part(const voice& in, const strategy_plan& plan) {
     part.table.heads.push_back(with_currency(in, words::funding_amount, plan.money));
     part.table.amount_columns = 1;
     const auto amount = [&, decimals = amount_decimals(plan)](const rational& value) {
-        return plain_cell(written(with_decimals(value, decimals), in.style()));
+        return plain_cell(amount_text(in, with_decimals(value, decimals)));
     };
     const funding_status& total = plan.totals.funding;
     for (const bool is_committed : {false, true}) {

@@ -115,7 +115,10 @@ strategy_part targets_part(const voice& in, const strategy_plan& plan) {
             part.table.rows.push_back({result_level_cell(in, result),
                 with_latest_remarks(
                     in, with_note(indicator_cell(in, one), result.text.empty() ? "" : isolated(result.text)), one),
-                baseline_cell(in, one), latest_cell(in, one), target_cell(in, one), assessment_cell(in, plan, one)});
+                baseline_cell(in, one), latest_cell(in, one), target_cell(in, one),
+                result.is_dropped && one.assessment.verdict == indicator_verdict::not_due
+                    ? plain_cell(in(words::report_dropped))
+                    : assessment_cell(in, plan, one)});
             if (one.assessment.progress && part.notes.empty())
                 part.notes.emplace_back(in(words::indicator_progress_is));
         }

@@ -5,7 +5,6 @@
 #include "server/export/content/strategy_parts.hpp"
 #include "server/export/html.hpp"
 #include "server/export/words.hpp"
-#include "server/record/plan/dates.hpp"
 
 #include <array>
 
@@ -52,15 +51,25 @@ bool is_worse_than_baseline(const indicator_assessment& of) {
     return of.verdict != indicator_verdict::met && of.progress && *of.progress < 0;
 }
 
+bool is_met_late(const indicator_assessment& of) {
+    return of.completion && of.completion->timing == deadline_timing::late;
+}
+
 bool is_shortfall(const indicator_assessment& of) {
     if (is_worse_than_baseline(of)) return true;
     return of.is_due ? of.verdict != indicator_verdict::met : of.verdict == indicator_verdict::not_met;
 }
 
+std::string met_text(const voice& in, const std::optional<completion_record>& when) {
+    if (!when || when->timing == deadline_timing::on_time) return std::string(in(words::target_met));
+    if (when->timing == deadline_timing::late) return std::string(in(words::target_met_late));
+    return in(words::target_reached_by, month_or_year_text(in, when->by));
+}
+
 std::string indicator_verdict_name(const voice& in, const indicator_assessment& of) {
     switch (of.verdict) {
         case indicator_verdict::not_due: return std::string(in(words::target_not_due));
-        case indicator_verdict::met: return std::string(in(words::target_met));
+        case indicator_verdict::met: return met_text(in, of.completion);
         case indicator_verdict::not_met: return std::string(in(words::target_not_met));
         case indicator_verdict::overdue: return std::string(in(words::report_overdue));
         case indicator_verdict::not_measured: return std::string(in(words::target_not_measured));
@@ -76,18 +85,10 @@ std::string distance_text(const voice& in, const std::optional<rational>& share)
     return *share < 0 ? std::string(in(words::indicator_setback)) : in.percent(to_percent(*share));
 }
 
-// A reading says by when a milestone was reached. Only a "not yet" at or after the deadline shows that it was late.
-std::string late_milestone_note(const voice& in, const plan_indicator& of, const indicator_assessment& against) {
-    if (of.kind != indicator_kind::milestone || against.verdict != indicator_verdict::met || !against.target ||
-        !of.latest)
-        return {};
-    const std::string& due = against.target->date;
-    if (of.latest->date.substr(0, due.size()) <= due) return {};
-    const std::string last_day = planning::last_day_of(due);
-    for (const indicator_record& one : of.records)
-        if (!one.is_reached.value_or(true) && one.date >= last_day && one.date < of.latest->date)
-            return std::string(in(words::target_met_late));
-    return in(words::target_reached_by, month_or_year_text(in, of.latest->date));
+std::string verdict_note(const voice& in, const indicator_assessment& of, target_bound bound) {
+    if (is_met_late(of)) return in(words::target_reached_by, month_or_year_text(in, of.completion->by));
+    const bool lacks_direction = bound == target_bound::unknown && of.verdict != indicator_verdict::met;
+    return lacks_direction ? std::string(in(words::target_no_direction)) : "";
 }
 
 // Among several targets, the verdict names the one that it is about.
@@ -119,6 +120,7 @@ std::string unit_after_name(const plan_indicator& of) {
 }
 
 std::string bounded_text(const voice& in, target_bound bound, const std::string& figure) {
+    if (bound == target_bound::unknown) return figure;
     constexpr std::array phrases{
         words::funding_at_least, words::target_at_most, words::plan_cost_above, words::target_less_than};
     return in(phrases.at(static_cast<std::size_t>(bound)), figure);
@@ -131,8 +133,9 @@ std::string_view indicator_kind_name(const voice& in, indicator_kind kind) {
 
 strategy_cell indicator_cell(const voice& in, const plan_indicator& of) {
     const std::string unit = unit_after_name(of);
-    return {unit.empty() ? of.name : isolated(of.name) + unit,
-        of.kind == indicator_kind::level ? "" : std::string(indicator_kind_name(in, of.kind))};
+    return with_note({unit.empty() ? of.name : isolated(of.name) + unit,
+                         of.kind == indicator_kind::level ? "" : std::string(indicator_kind_name(in, of.kind))},
+        of.approved_name.empty() ? "" : approved_note(in, isolated(of.approved_name), isolated(of.name)));
 }
 
 strategy_cell baseline_cell(const voice& in, const plan_indicator& of) {
@@ -181,11 +184,14 @@ strategy_cell assessment_cell(const voice& in, const strategy_plan& plan, const 
     const bool falls_short = is_shortfall(of.assessment) || (of.approved && is_shortfall(of.approved->assessment));
     if (plan.is_version || plan.today.empty() || (!of.latest && !falls_short && !plan.period)) return {};
     const std::string now = assessment_text(in, of.assessment, of.targets.size());
-    if (!of.approved) return {now, late_milestone_note(in, of, of.assessment), falls_short};
+    const indicator_assessment& promised = of.approved ? of.approved->assessment : of.assessment;
+    const strategy_cell plain{now, verdict_note(in, promised, of.approved ? of.approved->bound : of.bound),
+        falls_short || is_met_late(promised)};
+    if (!of.approved) return plain;
     const std::string approved = assessment_text(in, of.approved->assessment, of.approved->targets.size());
-    if (approved == now) return {now, late_milestone_note(in, of, of.approved->assessment), falls_short};
+    if (approved == now) return plain;
     return {in(words::pair, in(words::target_approved), or_dash(approved)),
-        in(words::pair, in(words::target_revised), or_dash(now)), is_shortfall(of.approved->assessment)};
+        in(words::pair, in(words::target_revised), or_dash(now)), is_shortfall(promised) || is_met_late(promised)};
 }
 
 std::string shortfall_text(const voice& in, const plan_indicator& of) {

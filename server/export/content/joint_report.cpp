@@ -34,7 +34,7 @@ std::string latest_figures_text(const voice& in, const strategy_plan& plan) {
 std::vector<strategy_cell> joint_row(const voice& in, const strategy_plan& plan, strategy_cell name) {
     const plan_totals& totals = plan.totals;
     strategy_cell done = plain_cell(in(words::n_of_m, in.number(totals.done), in.number(totals.projects)));
-    if (totals.overdue > 0) done.note = in(words::pair, in(words::report_overdue), in.number(totals.overdue));
+    done.beneath = late_projects_note(in, totals);
     const std::string uncosted = totals.uncosted > 0 && totals.cost
         ? in(words::pair, in(words::objective_projects),
               in(words::n_of_m, in.number(totals.projects - totals.uncosted), in.number(totals.projects)))
@@ -42,7 +42,9 @@ std::vector<strategy_cell> joint_row(const voice& in, const strategy_plan& plan,
     return {with_note(std::move(name),
                 plan.version ? version_label(in, *plan.version) : std::string(in(words::edition_unapproved))),
         plain_cell(latest_figures_text(in, plan)),
-        {or_dash(targets_met_cell(in, plan).text), first_targets_note(in, plan)}, done,
+        {or_dash(targets_met_cell(in, plan).text),
+            joined_nonempty({late_targets_note(in, totals), first_targets_note(in, plan)}, "\n")},
+        done,
         totals.spent ? strategy_cell{money_text(in, *totals.spent, plan.money),
                            due_text(in, latest_spending_day(in, plan).substr(0, 7))}
                      : plain_cell("–"),
@@ -84,7 +86,7 @@ strategy empty_joint_report(const voice& in, const std::string& day) {
     report.has_cover_page = false;
     report.leads_with_period = true;
     strategy_part& overview = report.parts.emplace_back(table_part(in, words::document_summary,
-        {words::plan_title, words::joint_latest, words::progress_met, words::progress_done, words::spending_so_far,
+        {words::plan_title, words::joint_latest, words::progress_on_time, words::progress_done, words::spending_so_far,
             words::plan_cost},
         {22, 15, 16, 11, 15, 21}));
     overview.table.amount_columns = 2;

@@ -36,6 +36,9 @@ std::string organisers_changes_text(const voice& in, const strategy_plan& plan);
 // The sentence that lists the planned projects which a review selected.
 std::string review_projects_text(const voice& in, const strategy_plan& plan);
 
+// The sentence that lists the projects which were dropped.
+std::string dropped_projects_text(const voice& in, const strategy_plan& plan);
+
 // Whether the active projects are exactly those that the room selected or proposed.
 bool has_rooms_projects(const strategy_plan& plan);
 
@@ -43,6 +46,12 @@ bool has_rooms_projects(const strategy_plan& plan);
 
 strategy_part revisions_part(const voice& in, const strategy_plan& plan);
 strategy_part corrections_part(const voice& in, const strategy_plan& plan);
+
+// The project's approved title, if it was renamed since.
+std::string approved_title_note(const voice& in, const strategy_plan& plan, const plan_project& of);
+
+// The money that the previous report gave as committed to the project, and that no longer is.
+std::string lost_funding_text(const voice& in, const strategy_plan& plan, const plan_project& of);
 
 // That the organisers declined the latest review's decision to drop it.
 std::string kept_against_review_note(const voice& in, const strategy_plan& plan, const plan_project& of);

@@ -1,8 +1,12 @@
 #include "server/export/content/plan_edition.hpp"
 
+#include "server/export/content/plan_progress.hpp"
+#include "server/export/content/strategy_content.hpp"
 #include "server/export/content/strategy_parts.hpp"
 #include "server/export/html.hpp"
 #include "server/export/words.hpp"
+
+#include <algorithm>
 
 namespace sawt::exporting {
 
@@ -26,6 +30,39 @@ std::string withdrawal_text(const voice& in, const plan_issue& of) {
     return of.withdrawn->reason.empty() ? when : in(words::pair, when, isolated(in.translation(of.withdrawn->reason)));
 }
 
+// Release 0.7.0 listed none of these.
+bool has_later_kinds(const std::vector<plan_difference>& revisions) {
+    return std::ranges::any_of(
+        revisions, [](const plan_difference& one) { return one.is >= plan_difference::kind::field; });
+}
+
+bool has_corrected_verdicts(const voice& in, const strategy_plan& plan) {
+    const auto is_corrected = [](const plan_indicator& one) {
+        const auto& met = (one.approved ? one.approved->assessment : one.assessment).completion;
+        return one.bound == target_bound::unknown || (met && met->timing != deadline_timing::on_time);
+    };
+    for (const framework_result& result : framework_results(in, plan))
+        if (std::ranges::any_of(result.details->indicators, is_corrected)) return true;
+    return has_late_targets(plan.totals) || plan.totals.done_late + plan.totals.done_unconfirmed > 0 ||
+        std::ranges::any_of(planned_projects(plan), [&](const plan_project* one) {
+            return is_start_overdue(*one, plan.running_day) || is_past_approved_deadline(plan, *one);
+        });
+}
+
+// For what release 0.7.0 recorded, if it would have printed other verdicts or fewer changes.
+void note_corrections(
+    const voice& in, const strategy_plan& plan, const plan_issue& issue, std::vector<std::string>& to) {
+    if (!issue.has_earlier_rules) return;
+    const bool lists_more = has_later_kinds(plan.revisions) || (plan.period && !plan.period->lost_funding.empty()) ||
+        std::ranges::any_of(plan.versions, has_later_kinds, &version_summary::revisions);
+    std::vector<std::string> sentences;
+    if (lists_more || has_corrected_verdicts(in, plan)) sentences.emplace_back(in(words::edition_corrected));
+    if (plan.period && plan.period->needed_with_spending && has_funding(plan))
+        sentences.push_back(
+            in(words::edition_needed, still_needed_text(in, *plan.period->needed_with_spending, plan.money)));
+    if (!sentences.empty()) to.push_back(joined(sentences, " "));
+}
+
 plan_edition report_edition(const voice& in, const strategy_plan& plan, const plan_period& period) {
     const std::optional<issued_report>& issued = period.issued;
     const std::string name(in(words::progress_report)),
@@ -39,6 +76,7 @@ plan_edition report_edition(const voice& in, const strategy_plan& plan, const pl
             lines.push_back(in(words::edition_replaces, issue_number(in, one), issue_day(in, one, one.withdrawn->at)));
     lines.push_back(basis);
     lines.emplace_back(in(words::edition_translations));
+    note_corrections(in, plan, *issued, lines);
     return {name + " " + issue_number(in, *issued), std::move(lines), withdrawal_text(in, *issued)};
 }
 
@@ -72,9 +110,10 @@ plan_edition edition_of(const voice& in, const strategy_record& told) {
         std::vector lines{
             approval_line(in, version), log_position_text(in, version), std::string(in(words::edition_translations))};
         if (!plan.versions.empty()) lines.emplace_back(in(words::edition_scope));
+        note_corrections(in, plan, version, lines);
         return {version_label(in, version), std::move(lines), withdrawal_text(in, version)};
     }
-    // Texts and funding change without a revision, so the current plan never claims to be the version itself.
+    // Spelling and presentation change without a revision, so the current plan never claims to be the version itself.
     const std::string label =
         in(plan.revisions.empty() ? words::edition_based : words::edition_changed, issue_number(in, version));
     const std::string day = plan.today.empty() ? "" : " · " + in(words::report_as_of, due_text(in, plan.today));

@@ -10,6 +10,7 @@
 
 #include <algorithm>
 #include <set>
+#include <utility>
 
 namespace sawt::exporting {
 
@@ -50,10 +51,20 @@ std::string project_concerns(const voice& in, const strategy_plan& plan, const p
         texts = {std::string(in(words::report_overdue)), in(words::pair, in(words::plan_by), due_text(in, of.by)),
             of.approved ? approved_note(in, due_text(in, of.approved->by), due_text(in, of.by)) : "",
             of.selected_by ? in(words::review_selected, due_text(in, of.selected_by->date)) : ""};
+    else if (is_past_approved_deadline(plan, of))
+        texts = {in(words::project_past_approved, due_text(in, of.approved->by)),
+            in(words::pair, in(words::plan_by), or_dash(due_text(in, of.by)))};
+    if (plan.is_tracked && is_start_overdue(of, plan.running_day))
+        texts.push_back(in(words::project_start_overdue, due_text(in, of.details.start)));
     if (plan.period && of.is_overspent())
         texts.push_back(in(words::spending_over, money_text(in, rational(*of.spent), plan.money),
             cost_text(in, *of.cost, plan.money)));
+    texts.push_back(lost_funding_text(in, plan, of));
     return joined_nonempty(std::move(texts), " · ");
+}
+
+std::string count_line(const voice& in, word label, std::size_t count) {
+    return count == 0 ? "" : in(words::pair, in(label), in.number(count));
 }
 
 bool has_language(const local_text& text, std::string_view language) {
@@ -108,14 +119,57 @@ bool is_late(const strategy_plan& plan, const plan_project& project) {
     return plan.is_tracked && project.is_active() && is_overdue(project, plan.running_day);
 }
 
+bool is_past_approved_deadline(const strategy_plan& plan, plan_project project) {
+    if (!project.approved) return false;
+    project.by = project.approved->by;
+    return is_late(plan, project);
+}
+
 std::string update_day(const voice& in, const project_update& update) {
     return update.day.empty() ? local_day(in, update.at) : update.day;
 }
 
+strategy_cell project_status_cell(const voice& in, const plan_project& project) {
+    strategy_cell cell = status_cell(in, project.status());
+    const auto& done = project.completion;
+    if (!done || done->timing == deadline_timing::on_time) return cell;
+    cell.text = in(words::project_done_by, due_text(in, done->by));
+    if (done->timing != deadline_timing::late) return cell;
+    cell.beneath = std::exchange(cell.text, in(words::project_done_late));
+    cell.missing = true;
+    return cell;
+}
+
+bool has_late_targets(const plan_totals& totals) {
+    return totals.targets_on_time() < totals.targets_met || totals.first_targets_on_time < totals.first_targets_met;
+}
+
+bool keeps_issued_figures(const strategy_plan& plan) {
+    return plan.period && plan.period->issued && plan.period->issued->has_earlier_rules;
+}
+
 strategy_cell targets_met_cell(const voice& in, const strategy_plan& plan) {
-    if (plan.totals.targets_due == 0) return {};
-    return {in(words::n_of_m, in.number(plan.totals.targets_met), in.number(plan.totals.targets_due)),
-        std::string(in(plan.version ? words::progress_approved_met : words::progress_met))};
+    const plan_totals& totals = plan.totals;
+    if (totals.targets_due == 0) return {};
+    const bool counts_on_time = has_late_targets(totals) && !keeps_issued_figures(plan);
+    const word on_time = plan.version ? words::progress_approved_on_time : words::progress_on_time,
+               met = plan.version ? words::progress_approved_met : words::progress_met;
+    return {in(words::n_of_m, in.number(counts_on_time ? totals.targets_on_time() : totals.targets_met),
+                in.number(totals.targets_due)),
+        std::string(in(counts_on_time ? on_time : met))};
+}
+
+std::string late_targets_note(const voice& in, const plan_totals& totals) {
+    return joined_nonempty({count_line(in, words::target_met_late, totals.targets_late),
+                               count_line(in, words::progress_unconfirmed, totals.targets_unconfirmed)},
+        "\n");
+}
+
+std::string late_projects_note(const voice& in, const plan_totals& totals) {
+    return joined_nonempty({count_line(in, words::project_done_late, totals.done_late),
+                               count_line(in, words::progress_unconfirmed, totals.done_unconfirmed),
+                               count_line(in, words::report_overdue, totals.overdue)},
+        "\n");
 }
 
 strategy_part attention_part(const voice& in, const strategy_plan& plan) {
@@ -137,7 +191,8 @@ strategy_part progress_part(const voice& in, const strategy_plan& plan) {
     strategy_part part{
         std::string(in(words::report_progress)), {in(words::report_as_of, due_text(in, plan.today))}, {}, {}, true};
     if (const strategy_cell met = targets_met_cell(in, plan); !met.text.empty())
-        part.paragraphs.push_back(in(words::pair, met.beneath, met.text));
+        part.paragraphs.push_back(
+            joined_nonempty({in(words::pair, met.beneath, met.text), late_targets_note(in, plan.totals)}, "\n"));
     for (const word head :
         {words::number_sign, words::plan_project, words::report_status, words::plan_by, words::report_latest_news})
         part.table.heads.emplace_back(in(head));
@@ -150,11 +205,12 @@ strategy_part progress_part(const voice& in, const strategy_plan& plan) {
                 .missing = true,
                 .status = "overdue"};
         }
-        part.table.rows.push_back(
-            {number_cell(in, *one), with_note(project_cell(*one), origin_note(in, *one, !plan.version)),
-                with_note(status_cell(in, one->status()),
-                    one->is_planned ? "" : std::string(in(words::document_not_selected))),
-                with_note(deadline, deadline_note(in, *one)), latest_news_cell(in, *one)});
+        part.table.rows.push_back({number_cell(in, *one),
+            with_note(with_note(project_cell(*one), approved_title_note(in, plan, *one)),
+                origin_note(in, *one, !plan.version)),
+            with_note(
+                project_status_cell(in, *one), one->is_planned ? "" : std::string(in(words::document_not_selected))),
+            with_note(deadline, deadline_note(in, *one)), latest_news_cell(in, *one)});
     }
     // In a row, a change from before the approval would read as a revision.
     if (std::string changes = organisers_changes_text(in, plan); plan.version && !changes.empty())

@@ -20,11 +20,25 @@ std::string latest_news_text(const voice& in, const plan_project& project);
 // Whether outputs mark it as overdue.
 bool is_late(const strategy_plan& plan, const plan_project& project);
 
+// Whether it would be overdue if its deadline had not been revised.
+bool is_past_approved_deadline(const strategy_plan& plan, plan_project project);
+
 // The day that it describes.
 std::string update_day(const voice& in, const project_update& update);
 
 // "1 of 3", above what that counts. Empty if no target is due.
 strategy_cell targets_met_cell(const voice& in, const strategy_plan& plan);
+bool has_late_targets(const plan_totals& totals);
+
+// Whether it is a report of release 0.7.0, whose counts included what was late.
+bool keeps_issued_figures(const strategy_plan& plan);
+
+// Lines with the numbers of those that were late, or may have been; "" if there are none.
+std::string late_targets_note(const voice& in, const plan_totals& totals);
+std::string late_projects_note(const voice& in, const plan_totals& totals);
+
+// A project that is done says when, unless that was on time.
+strategy_cell project_status_cell(const voice& in, const plan_project& project);
 
 // The key figures of a progress report. They include spending, which is never public.
 strategy_part progress_figures(const voice& in, const strategy_plan& plan);

@@ -67,11 +67,12 @@ strategy_part progress_figures(const voice& in, const strategy_plan& plan) {
     };
     const std::string first = first_targets_note(in, plan);
     if (const strategy_cell met = targets_met_cell(in, plan); !met.text.empty())
-        add(met.text, joined_nonempty({met.beneath, first}, "\n"));
+        add(met.text, joined_nonempty({met.beneath, late_targets_note(in, totals), first}, "\n"));
     else if (!first.empty())
         add("–", std::string(in(words::progress_approved_met)) + "\n" + first);
     if (totals.projects > 0)
-        add(in(words::n_of_m, in.number(totals.done), in.number(totals.projects)), in(words::progress_done));
+        add(in(words::n_of_m, in.number(totals.done), in.number(totals.projects)),
+            joined_nonempty({std::string(in(words::progress_done)), late_projects_note(in, totals)}, "\n"));
     const std::string cost = known_cost_text(in, totals.cost, plan.money),
                       approved = joined_nonempty(
                           {approved_total_note(in, plan, plan.money), first_total_note(in, plan)}, "\n");

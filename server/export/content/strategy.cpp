@@ -361,10 +361,16 @@ std::string due_text(const voice& in, std::string_view by) {
     return in.date(std::chrono::floor<std::chrono::days>(at), has_day ? date_length::day : date_length::month);
 }
 
+std::string amount_text(const voice& in, const decimal& amount) {
+    number_style style = in.style();
+    style.groups_four_digits = true;
+    return written(amount, style);
+}
+
 std::string cost_text(const voice& in, const cost_band& cost, const std::string& money) {
-    const std::string above = in.number(cost.above), unit = money.empty() ? "" : " " + money;
+    const std::string above = amount_text(in, to_decimal(cost.above)), unit = money.empty() ? "" : " " + money;
     if (!cost.upto) return in(words::plan_cost_above, above + unit);
-    const std::string upto = in.number(*cost.upto) + unit;
+    const std::string upto = amount_text(in, to_decimal(*cost.upto)) + unit;
     // Without an isolate, a Latin currency would turn the amount left to right, unlike the ranges beside it.
     if (*cost.upto == cost.above)
         return above + (in.is_right_to_left() && !money.empty() ? " " + isolated(money) : unit);

@@ -12,6 +12,7 @@ namespace sawt::exporting {
 // Texts, in added_text.cpp.
 
 // Translates the organisers' texts paragraph by paragraph, and names the indicators that working groups gave.
+void translate_lines(const voice& in, std::string& text);
 void translate_added(const voice& in, strategy_plan& plan);
 
 // Paragraphs and lists under a heading, which may be "". Nothing for an empty text.

@@ -15,6 +15,8 @@ std::string joined(const std::vector<std::string>& texts, std::string_view betwe
 std::string joined_nonempty(std::vector<std::string> texts, std::string_view between);
 std::string or_dash(const std::string& text);
 
+// Its thousands are grouped from 1,000, so that the amounts of a table look alike.
+std::string amount_text(const voice& in, const decimal& amount);
 std::string money_text(const voice& in, const rational& amount, const std::string& money);
 std::string known_cost_text(const voice& in, const std::optional<cost_band>& cost, const std::string& money);  // or ""
 

@@ -46,13 +46,14 @@ strategy_cell project_state(const voice& in, const strategy_plan& plan, const pl
     const std::string kept = kept_against_review_note(in, plan, of);
     if (!is_followed(plan, of) && !kept.empty()) return plain_cell(kept);
     if (!is_followed(plan, of)) return {funding.empty() ? std::string(in(selection_word(plan, of))) : funding, votes};
-    strategy_cell cell{std::string(project_status_name(in, of.status())), funding.empty() ? votes : funding};
-    if (!kept.empty()) cell.beneath = kept;
+    const strategy_cell status = project_status_cell(in, of);
+    const std::string support = funding.empty() ? votes : funding;
+    strategy_cell cell = with_note({status.text, status.beneath}, kept.empty() ? support : kept);
     if (is_late(plan, of)) cell.note = in(words::report_overdue);
     return cell;
 }
 
-// What nobody has said is left out.
+// What nobody has said is left out, and so are the details of a dropped project.
 strategy_part project_sheet(const voice& in, const strategy_plan& plan, const plan_project& of) {
     strategy_part part{"", {}, {}, {}};
     auto& rows = part.table.rows;
@@ -67,6 +68,13 @@ strategy_part project_sheet(const voice& in, const strategy_plan& plan, const pl
         rows.back().insert(rows.back().end(), {plain_cell(in(label)), std::move(value)});
         has_room = begins_row && !takes_row;
     };
+    const strategy_cell cost =
+        with_note(plain_cell(known_cost_text(in, of.cost, plan.money)), cost_note(in, of, plan.money));
+    if (of.is_planned && !of.is_active()) {
+        add(words::plan_cost, cost);
+        add(words::report_status, project_state(in, plan, of));
+        return part;
+    }
     std::vector<std::string> indicators;
     for (const plan_indicator& one : of.details.indicators) {
         const std::string target = target_text(in, one);
@@ -81,8 +89,7 @@ strategy_part project_sheet(const voice& in, const strategy_plan& plan, const pl
         with_note(plain_cell(has_start ? period_text(in, of.details.start, of.by) : due_text(in, of.by)),
             deadline_note(in, of)));
     add(words::plan_sign, plain_cell(indicators.empty() ? of.sign : joined(indicators, "\n")));
-    add(words::plan_cost,
-        with_note(plain_cell(known_cost_text(in, of.cost, plan.money)), cost_note(in, of, plan.money)));
+    add(words::plan_cost, cost);
     add(words::report_status, project_state(in, plan, of));
     add(words::document_volunteers, plain_cell(of.helpers.empty() ? "" : volunteer_names(in, of)));
     add(words::risks, plain_cell(of.details.risks), true);

@@ -42,6 +42,7 @@ std::string projects_sentences(const voice& in, const strategy_plan& plan) {
         sentences.push_back(in(words::summary_selected, rational(chosen)));
     sentences.push_back(review_projects_text(in, plan));
     sentences.push_back(organisers_changes_text(in, plan));
+    sentences.push_back(dropped_projects_text(in, plan));
     sentences.push_back(declined_decisions_text(in, plan));
     return joined_nonempty(std::move(sentences), " ");
 }

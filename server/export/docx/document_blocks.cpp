@@ -239,7 +239,7 @@ std::string word_blocks::side_by_side(const std::vector<std::string>& blocks) co
     return xml.empty() ? "" : framed({50, 50}, xml);
 }
 
-// Without a paragraph after it, a table would join the next one.
+// Without a paragraph after it, a table would join the next one. That paragraph is too low to begin a page.
 std::string word_blocks::framed(const std::vector<int>& widths, const std::string& rows) const {
     std::string grid;
     for (const int width : widths) grid += "<w:gridCol w:w=\"" + std::to_string(text_width_ * width / 100) + "\"/>";
@@ -251,7 +251,7 @@ std::string word_blocks::framed(const std::vector<int>& widths, const std::strin
                R"(<w:right w:w="80" w:type="dxa"/></w:tblCellMar></w:tblPr><w:tblGrid>{grid}</w:tblGrid>{rows}</w:tbl>)",
                "direction"_a = is_rtl_ ? "<w:bidiVisual/>" : "", "width"_a = text_width_, "accent"_a = accent_,
                "grid"_a = grid, "rows"_a = rows) +
-        paragraph("", {.style = "Small"});
+        R"(<w:p><w:pPr><w:spacing w:after="240" w:line="20" w:lineRule="exact"/></w:pPr></w:p>)";
 }
 
 }  // namespace sawt::exporting

@@ -28,4 +28,10 @@ inline std::string last_day_of(const std::string& date) {
     return date;
 }
 
+// A working group can type a year outside the plan's range, whose next day is not worked out.
+inline std::string day_after(const std::string& date) {
+    const std::string last = last_day_of(date);
+    return is_day(last) ? day_at(start_of_day(last, 0) + day_seconds, 0) : last;
+}
+
 }  // namespace sawt::planning

@@ -63,6 +63,11 @@ indicator_kind default_kind(const plan_indicator& one, const register_row& row, 
     return has_numbers || one.targets.empty() ? indicator_kind::level : indicator_kind::milestone;
 }
 
+target_bound default_bound(const plan_indicator& one) {
+    if (!one.baseline || !one.target || *one.target > *one.baseline) return target_bound::at_least;
+    return *one.target < *one.baseline ? target_bound::at_most : target_bound::unknown;
+}
+
 plan_indicator read_definition(const std::string& id, const register_row& row, const register_reader& at) {
     plan_indicator one{id, at.text(row, property::name), at.text(row, property::unit), at.text(row, property::source),
         at.text(row, property::baseline_date)};
@@ -73,9 +78,7 @@ plan_indicator read_definition(const std::string& id, const register_row& row, c
         one.target = one.targets.back().value;
         one.target_date = one.targets.back().date;
     }
-    const bool falls = one.baseline && one.target && *one.target < *one.baseline;
-    one.bound = enum_named(at.text(row, property::bound), target_bound::less_than)
-                    .value_or(falls ? target_bound::at_most : target_bound::at_least);
+    one.bound = enum_named(at.text(row, property::bound), target_bound::less_than).value_or(default_bound(one));
     one.kind = enum_named(at.text(row, property::kind), indicator_kind::milestone).value_or(default_kind(one, row, at));
     return one;
 }

@@ -9,9 +9,9 @@
 namespace sawt {
 
 std::string_view to_text(plan_difference::kind is) {
-    constexpr std::array<std::string_view, 15> names = {"objective-added", "objective-dropped", "project-added",
+    constexpr std::array<std::string_view, 18> names = {"objective-added", "objective-dropped", "project-added",
         "project-dropped", "cost", "deadline", "indicator-added", "indicator-removed", "measure", "baseline", "target",
-        "reading", "status", "spent", "committed"};
+        "reading", "status", "spent", "committed", "field", "translation", "funding"};
     return names[static_cast<std::size_t>(is)];
 }
 
@@ -29,7 +29,7 @@ plan_figure target_figure(const plan_indicator& of, const indicator_target* targ
         .unit = of.unit,
         .words = target->words,
         .date = target->date,
-        .bound = target->value ? std::optional(of.bound) : std::nullopt};
+        .bound = target->value && of.bound != target_bound::unknown ? std::optional(of.bound) : std::nullopt};
 }
 
 plan_figure last_target_figure(const plan_indicator& of) {
@@ -49,14 +49,42 @@ std::map<std::string, plan_figure> reading_figures(const plan_indicator& of) {
     return all;
 }
 
+plan_figure source_figure(const funding_source* source) {
+    if (source == nullptr) return {};
+    plan_figure figure = money_figure(source->amount);
+    if (!source->name.empty()) figure.text.by_language.emplace_back("", source->name);
+    figure.is_committed = source->is_committed;
+    return figure;
+}
+
+// These are compared through the plan's own values. Every other commitment is compared as the register has it.
+bool has_own_comparison(property field) {
+    constexpr std::array fields{property::vision, property::included, property::name, property::unit, property::source,
+        property::kind, property::bound, property::baseline, property::baseline_words, property::baseline_date,
+        property::target, property::target_words, property::target_date, property::removed, property::amount,
+        property::committed};
+    return is_answer(field) || std::ranges::count(fields, field) > 0;
+}
+
+std::string vision_of(const strategy_plan& plan) {
+    return plan.vision ? std::string(plan.vision->text.in("")) : plan.added.vision;
+}
+
+struct comparison_scope {
+    bool progress = false, funding = false, details = false;
+    const rewording_finder* wordings = nullptr;
+};
+
 class plan_comparer {
 public:
-    plan_comparer(const plan_register& all, const register_reader& at, entry_number since, bool compares_progress)
-        : all_(all), at_(at), since_(since), compares_progress_(compares_progress) {}
+    plan_comparer(const plan_register& all, const register_reader& at, entry_number since, comparison_scope scope)
+        : all_(all), at_(at), since_(since), scope_(scope) {}
 
     std::vector<plan_difference> compare(const strategy_plan& before, const strategy_plan& after) {
         begin_subject(std::string(strategy_subject), "", {});
-        compare_indicators(before.added.goal, after.added.goal, {});
+        compare_wording(property::vision, vision_of(before), vision_of(after));
+        compare_other_fields(of_strategy);
+        compare_indicators(before.added.goal, after.added.goal, {}, {});
         std::map<std::string, const plan_project*> old_projects;
         std::map<std::string, const plan_objective*> old_objectives;
         for_each_project(before, [&](const plan_project& one) { old_projects[one.subject] = &one; });
@@ -87,16 +115,20 @@ private:
         about_ = {.subject = subject, .number = number, .title = title};
     }
 
+    const register_row& row() const {
+        return row_at(all_, {.subject = about_.subject, .indicator = about_.indicator, .funding = about_.funding});
+    }
+
     // In the row that is being compared. A `key` selects among the fields that have keys.
     std::vector<plan_cause> causes(std::initializer_list<property> fields, std::string_view key = {}) const {
         std::map<entry_number, plan_cause> by_entry;
         for (const property field : fields)
-            for (const auto& [own_key, changes] :
-                history_of(row_at(all_, {.subject = about_.subject, .indicator = about_.indicator}), field))
+            for (const auto& [own_key, changes] : history_of(row(), field))
                 if (key.empty() || own_key.empty() || own_key == key) add_causes(field, own_key, changes, by_entry);
         std::vector<plan_cause> all;
         for (auto& [entry, one] : by_entry)
-            if (all.empty() || all.back().from != one.from || all.back().reason != one.reason)
+            if (all.empty() || all.back().from != one.from || all.back().reason != one.reason ||
+                all.back().decided_by != one.decided_by)
                 all.push_back(std::move(one));
         return all;
     }
@@ -109,7 +141,9 @@ private:
             if (source.entry <= since_ || source.entry > at_.entry) continue;
             std::string from = is_dated_by_key ? at_.day_of(key, changes) : at_.day_of(source);
             if (from.size() == 7) from += "-01";
-            if (at_.covers(from)) into.try_emplace(source.entry, plan_cause{source.entry, from, source.reason});
+            const bool is_undated = !is_dated_by_key && !rule_of(field).is_dated;
+            if (is_undated || at_.covers(from))
+                into.try_emplace(source.entry, plan_cause{source.entry, from, source.reason, {}, source.decided_by});
         }
     }
 
@@ -136,10 +170,80 @@ private:
         std::initializer_list<property> fields, std::string_view key = {}) {
         plan_figure comparable = before;
         comparable.unit = after.unit;
+        if (is_same_wording(before.words, after.words)) comparable.words = after.words;
         if (comparable == after) return;
         plan_difference& one = add(is, before, after, causes(fields, key));
         one.is_by_room =
             one.causes.empty() && (is == kind::cost || is == kind::deadline) && !is_added_project(one.subject);
+    }
+
+    void add_rewording(property field, const wording_change& change, std::string_view key) {
+        const bool is_translation = !change.language.empty();
+        plan_difference& one = add(is_translation ? kind::translation : kind::field, {.text = change.before},
+            {.text = change.after}, is_translation ? std::vector<plan_cause>() : causes({field}, key));
+        one.field = rule_of(field).name;
+        one.language = change.language;
+        // Only the room's answers and its vision can change without the register.
+        const bool is_of_room =
+            field == property::vision || (is_answer(field) && kind_of_subject(one.subject) == of_project);
+        one.is_by_room = !is_translation && one.causes.empty() && is_of_room;
+    }
+
+    void compare_wording(
+        property field, const std::string& before, const std::string& after, std::string_view key = {}) {
+        if (scope_.wordings == nullptr) return;
+        for (const wording_change& one : scope_.wordings->compare(before, after)) add_rewording(field, one, key);
+    }
+
+    // For a text whose own changes are reported with a figure.
+    void compare_translations(property field, const std::string& before, const std::string& after) {
+        if (is_same_wording(before, after)) compare_wording(field, before, after);
+    }
+
+    void compare_other_fields(unsigned owner) {
+        if (!scope_.details) return;
+        for (const property field : commitment_fields()) {
+            if ((rule_of(field).owners & owner) == 0 || has_own_comparison(field)) continue;
+            for (const auto& [key, changes] : history_of(row(), field)) compare_other_field(field, key);
+        }
+    }
+
+    void compare_other_field(property field, const std::string& key) {
+        const auto value = [&](const register_reader& reader) {
+            const plan_change* change = reader.find(row(), field, key);
+            return change == nullptr ? std::string() : value_text(change->value);
+        };
+        const std::string before = value({since_}), after = value(at_);
+        const value_type type = rule_of(field).type;
+        if (is_text(type)) return compare_wording(field, before, after, key);
+        if (before == after) return;
+        const bool is_date = type >= value_type::month && type <= value_type::date;
+        const auto figure = [&](const std::string& text) {
+            return is_date ? plan_figure{.date = text} : plan_figure{.words = text};
+        };
+        add(kind::field, figure(before), figure(after), causes({field}, key)).field = rule_of(field).name;
+    }
+
+    void compare_source(const funding_source* before, const funding_source* after) {
+        const plan_figure old = source_figure(before), now = source_figure(after);
+        if (old.amount != now.amount || old.is_committed != now.is_committed ||
+            !is_same_wording(old.text.in(""), now.text.in("")))
+            add(kind::funding, old, now,
+                causes({property::name, property::amount, property::committed, property::removed}));
+        else
+            compare_translations(property::name, std::string(old.text.in("")), std::string(now.text.in("")));
+        if (before != nullptr && after != nullptr) compare_other_fields(of_funding);
+    }
+
+    void compare_funding(const plan_details& before, const plan_details& after) {
+        std::set<std::string> ids;
+        for (const plan_details* details : {&before, &after})
+            for (const funding_source& one : details->funding) ids.insert(one.id);
+        for (const std::string& id : ids) {
+            about_.funding = id;
+            compare_source(with_id(before.funding, id), with_id(after.funding, id));
+        }
+        about_.funding.clear();
     }
 
     void compare_objective(const plan_objective* before, const plan_objective& after) {
@@ -147,10 +251,18 @@ private:
             return one.annulled.empty() && !one.is_dropped_by_room;
         };
         const bool was_adopted = before != nullptr && is_adopted(*before);
-        if (was_adopted != is_adopted(after))
+        if (was_adopted != is_adopted(after)) {
             add(was_adopted ? kind::objective_dropped : kind::objective_added, {}, {}, {}).is_by_room = true;
-        else if (before != nullptr)
-            compare_indicators(before->details, after.details, {});
+            return;
+        }
+        if (before == nullptr) return;
+        // Adding a translation can put another language first.
+        const std::string text(before->text.in(""));
+        const bool is_kept =
+            std::ranges::any_of(after.text.by_language, [&](const auto& one) { return one.second == text; });
+        compare_wording(property::what, text, is_kept ? text : std::string(after.text.in("")));
+        compare_other_fields(of_objective);
+        compare_indicators(before->details, after.details, {}, {});
     }
 
     // The review whose decision put the project where it is now, since the earlier plan.
@@ -165,7 +277,7 @@ private:
         return decision != nullptr && decision->entry > since_ ? decision : nullptr;
     }
 
-    // The review voted on the cost and deadline of its day. Later ones are the organisers' changes.
+    // The review voted on the title, cost and deadline of its day. Later ones are the organisers' changes.
     void add_from_review(const plan_project& project, const review_decision& decision) {
         const register_row& row = subject_in(all_, project.subject).own;
         const register_reader then{decision.entry, decision.date, at_.utc_offset};
@@ -176,9 +288,20 @@ private:
         }
         if (then.find(row, property::by) != at_.find(row, property::by))
             deadline.date = then.get<std::string>(row, property::by).value_or(project.room_by);
+        const std::size_t added = found_.size();
         add(kind::project_added, {}, cost, {plan_cause{decision.entry, decision.date, "", decision}}).is_by_room = true;
         add_if_changed(kind::cost, cost, {project.cost}, {property::cost});
         add_if_changed(kind::deadline, deadline, {.date = project.by}, {property::by});
+        const local_text voted = title_at_vote(project, decision, all_, at_);
+        found_[added].title = voted;
+        if (voted.in("") != project.what) compare_wording(property::what, std::string(voted.in("")), project.what);
+    }
+
+    // It is named as it was approved.
+    plan_difference& add_dropped(const plan_project& approved, std::vector<plan_cause> why) {
+        plan_difference& one = add(kind::project_dropped, {approved.cost}, {}, std::move(why));
+        if (!is_same_wording(approved.what, one.title.in(""))) one.title = answer_text(approved, property::what);
+        return one;
     }
 
     void compare_membership(const plan_project& before, const plan_project& after) {
@@ -197,7 +320,7 @@ private:
         if (joins)
             add(kind::project_added, {}, {after.cost}, std::move(why)).is_by_room = is_by_room;
         else
-            add(kind::project_dropped, {before.cost}, {}, std::move(why)).is_by_room = is_by_room;
+            add_dropped(before, std::move(why)).is_by_room = is_by_room;
     }
 
     void compare_project(const plan_project& before, const plan_project& after) {
@@ -205,21 +328,26 @@ private:
             return money_figure(one.spent ? std::optional(rational(*one.spent)) : std::nullopt);
         };
         if (before.is_active() != after.is_active()) compare_membership(before, after);
-        if (compares_progress_) {
+        if (scope_.progress) {
             add_if_changed(kind::spent, spent(before), spent(after), {property::spent});
             add_if_changed(kind::committed, money_figure(funding_of(before).committed),
                 money_figure(funding_of(after).committed), {});
         }
+        if (scope_.funding && before.is_planned) compare_funding(before.details, after.details);
         if (!before.is_active() || !after.is_active()) return;
-        if (compares_progress_)
+        if (scope_.progress)
             add_if_changed(kind::status, {.status = before.status()}, {.status = after.status()}, {property::status});
         add_if_changed(kind::cost, {before.cost}, {after.cost}, {property::cost});
         add_if_changed(kind::deadline, {.date = before.by}, {.date = after.by}, {property::by});
-        compare_indicators(
-            before.details, after.details, answer_text(after.sign.empty() ? before : after, property::sign));
+        for (const auto& [field, member] : text_answers) compare_wording(field, before.*member, after.*member);
+        compare_other_fields(of_project);
+        compare_indicators(before.details, after.details,
+            answer_text(after.sign.empty() ? before : after, property::sign), before.sign);
     }
 
-    void compare_indicators(const plan_details& before, const plan_details& after, const local_text& first_name) {
+    // A project's first indicator is named by its answer `sign`, unless it has a name of its own.
+    void compare_indicators(const plan_details& before, const plan_details& after, const local_text& first_name,
+        const std::string& earlier_first_name) {
         const auto begin_indicator = [&](const plan_indicator& one) {
             about_.indicator = one.id;
             about_.indicator_name.by_language.assign(1, {"", one.name});
@@ -231,10 +359,16 @@ private:
         };
         for (const plan_indicator& one : after.indicators) {
             begin_indicator(one);
-            if (const plan_indicator* old = with_id(before.indicators, one.id))
-                compare_indicator(*old, one);
-            else
+            const plan_indicator* old = with_id(before.indicators, one.id);
+            if (old == nullptr) {
                 add(kind::indicator_added, {}, last_target_figure(one), why(true));
+                continue;
+            }
+            if (!old->name.empty() || !one.name.empty())
+                compare_wording(property::name,
+                    old->name.empty() && one.id == first_indicator_id ? earlier_first_name : old->name,
+                    std::string(about_.indicator_name.in("")));
+            compare_indicator(*old, one);
         }
         for (const plan_indicator& old : before.indicators) {
             begin_indicator(old);
@@ -250,6 +384,13 @@ private:
                 causes({property::unit, property::kind}));
         add_if_changed(kind::baseline, baseline_figure(before), baseline_figure(after),
             {property::baseline, property::baseline_words, property::baseline_date});
+        compare_wording(property::source, before.source, after.source);
+        if (before.unit == after.unit) compare_translations(property::unit, before.unit, after.unit);
+        compare_translations(property::baseline_words, before.baseline_words, after.baseline_words);
+        for (const indicator_target& old : before.targets)
+            if (const indicator_target* now = with_id(after.targets, old.id))
+                compare_translations(property::target_words, old.words, now->words);
+        compare_other_fields(of_indicator);
         std::set<std::string> compared;
         for (const auto* targets : {&before.targets, &after.targets})
             for (const indicator_target& one : *targets)
@@ -257,7 +398,7 @@ private:
                     add_if_changed(kind::target, target_figure(before, with_id(before.targets, one.id)),
                         target_figure(after, with_id(after.targets, one.id)),
                         {property::target, property::target_words, property::target_date, property::bound}, one.id);
-        if (!compares_progress_) return;
+        if (!scope_.progress) return;
         auto old = reading_figures(before), now = reading_figures(after);
         for (const auto& one : old) now.try_emplace(one.first);
         for (const auto& [date, figure] : now)
@@ -267,16 +408,34 @@ private:
     const plan_register& all_;
     const register_reader& at_;
     entry_number since_;
-    bool compares_progress_;
+    comparison_scope scope_;
     plan_difference about_;
     std::vector<plan_difference> found_;
 };
 
 }  // namespace
 
-std::vector<plan_difference> differences_between(const strategy_plan& before, const strategy_plan& after,
-    const plan_register& all, const register_reader& at, bool compares_progress) {
-    return plan_comparer(all, at, before.entry, compares_progress).compare(before, after);
+std::vector<plan_difference> revisions_between(const strategy_plan& approved, const strategy_plan& after,
+    const plan_register& all, const register_reader& at, const rewording_finder& wordings, bool has_content) {
+    const comparison_scope scope{.funding = true, .details = has_content, .wordings = &wordings};
+    return plan_comparer(all, at, approved.entry, scope).compare(approved, after);
+}
+
+std::vector<plan_difference> corrections_between(
+    const strategy_plan& issued, const strategy_plan& after, const plan_register& all, const register_reader& at) {
+    return plan_comparer(all, at, issued.entry, {.progress = true}).compare(issued, after);
+}
+
+std::vector<plan_difference> funding_lost_between(
+    const strategy_plan& issued, const strategy_plan& after, const plan_register& all, const register_reader& at) {
+    const auto committed = [](const plan_figure& of) {
+        return of.amount && of.is_committed.value_or(false) ? of.amount->above : rational(0);
+    };
+    std::vector<plan_difference> found = plan_comparer(all, at, issued.entry, {.funding = true}).compare(issued, after);
+    std::erase_if(found, [&](const plan_difference& one) {
+        return one.is != plan_difference::kind::funding || committed(one.after) >= committed(one.before);
+    });
+    return found;
 }
 
 }  // namespace planning

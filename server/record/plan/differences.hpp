@@ -2,14 +2,25 @@
 #pragma once
 
 #include "server/record/plan/reader.hpp"
+#include "server/record/plan/rewordings.hpp"
 
 #include <sawt/plan.hpp>
 
 namespace sawt::planning {
 
-// `at` is the reader that made `after`. The result is in the order of the plan.
-std::vector<plan_difference> differences_between(const strategy_plan& before, const strategy_plan& after,
-    const plan_register& all, const register_reader& at, bool compares_progress);
+// In all three, `at` is the reader that made `after`, and the result is in the order of the plan.
+
+// Every commitment that differs from the approved version. Without `has_content`, only the room's part is compared.
+std::vector<plan_difference> revisions_between(const strategy_plan& approved, const strategy_plan& after,
+    const plan_register& all, const register_reader& at, const rewording_finder& wordings, bool has_content);
+
+// The figures of a report that have been corrected since it was issued.
+std::vector<plan_difference> corrections_between(
+    const strategy_plan& issued, const strategy_plan& after, const plan_register& all, const register_reader& at);
+
+// The sources of funding that commit less than they did in an issued report.
+std::vector<plan_difference> funding_lost_between(
+    const strategy_plan& issued, const strategy_plan& after, const plan_register& all, const register_reader& at);
 
 // Calls `visit` with the id and the details of the strategy, each objective and each project.
 template <class Plan, class Visit> void for_each_subject(Plan& plan, Visit visit) {

@@ -15,16 +15,19 @@ using verdict = indicator_verdict;
 bool is_ceiling(target_bound bound) { return bound == target_bound::at_most || bound == target_bound::less_than; }
 
 bool satisfies(const rational& value, target_bound bound, const rational& target) {
-    if (value == target) return bound == target_bound::at_least || bound == target_bound::at_most;
+    if (value == target) return bound != target_bound::more_than && bound != target_bound::less_than;
     return (value < target) == is_ceiling(bound);
 }
 
 // Nothing if the reading cannot be compared with the target.
+std::optional<bool> meets(const plan_indicator& one, const indicator_target& target, const indicator_record& reading) {
+    if (!target.value || one.kind == indicator_kind::milestone) return reading.is_reached;
+    if (!reading.value || (one.bound == target_bound::unknown && reading.value != target.value)) return std::nullopt;
+    return satisfies(*reading.value, one.bound, *target.value);
+}
+
 std::optional<bool> meets(const plan_indicator& one, const indicator_target& target) {
-    if (!one.latest) return std::nullopt;
-    if (!target.value || one.kind == indicator_kind::milestone) return one.latest->is_reached;
-    if (!one.latest->value) return std::nullopt;
-    return satisfies(*one.latest->value, one.bound, *target.value);
+    return one.latest ? meets(one, target, *one.latest) : std::nullopt;
 }
 
 bool is_level_to_keep(const plan_indicator& one, const indicator_target& target) {
@@ -52,6 +55,35 @@ verdict when_due(const plan_indicator& one, const indicator_target& target) {
     return is_milestone ? verdict::overdue : verdict::not_met;
 }
 
+// Of a dated target that the latest reading meets.
+completion_record completion_of(const plan_indicator& one, const indicator_target& target, const std::string& latest) {
+    const std::string due = planning::last_day_of(target.date);
+    const bool is_total = one.kind == indicator_kind::total;
+    // A total only grows, so one that is still under its ceiling was under it at the deadline.
+    if (is_total && is_ceiling(one.bound)) return {deadline_timing::on_time, latest};
+    std::string met_since, met_in_time;
+    bool was_missed = false;
+    for (const indicator_record& reading : one.records) {
+        const std::optional<bool> is_met = meets(one, target, reading);
+        if (!is_met || reading.is_before_baseline || reading.date > latest) continue;
+        if (!*is_met) met_since.clear();
+        if (*is_met && met_since.empty()) met_since = reading.date;
+        was_missed = was_missed || (!*is_met && reading.date >= due);
+        const bool is_recent = one.kind != indicator_kind::level || reading.date >= due.substr(0, 4);
+        if (reading.date <= due) met_in_time = is_recent ? met_since : "";
+    }
+    if (!met_in_time.empty()) return {deadline_timing::on_time, met_in_time};
+    if (latest <= due) return {deadline_timing::on_time, latest};
+    return {was_missed ? deadline_timing::late : deadline_timing::unconfirmed, met_since > due ? met_since : latest};
+}
+
+indicator_assessment against(const plan_indicator& one, const indicator_target& target, bool is_due) {
+    indicator_assessment made{is_due ? when_due(one, target) : before_due(one, target), target, is_due, one.progress()};
+    if (made.verdict == verdict::met && one.latest && !target.date.empty())
+        made.completion = completion_of(one, target, one.latest->date);
+    return made;
+}
+
 }  // namespace assessing
 }  // namespace
 
@@ -61,8 +93,13 @@ std::string_view to_text(indicator_kind kind) {
 }
 
 std::string_view to_text(target_bound bound) {
-    constexpr std::array<std::string_view, 4> names = {"at-least", "at-most", "more-than", "less-than"};
+    constexpr std::array<std::string_view, 5> names = {"at-least", "at-most", "more-than", "less-than", "unknown"};
     return names[static_cast<std::size_t>(bound)];
+}
+
+std::string_view to_text(deadline_timing timing) {
+    constexpr std::array<std::string_view, 3> names = {"on-time", "late", "unconfirmed"};
+    return names[static_cast<std::size_t>(timing)];
 }
 
 std::string_view to_text(indicator_verdict verdict) {
@@ -89,9 +126,7 @@ indicator_assessment assess(const plan_indicator& indicator, std::string_view to
     const auto earliest = is_milestone ? targets.rbegin() + 1 : targets.rend();
     const auto due = std::find_if(targets.rbegin(), earliest,
         [&](const indicator_target& one) { return !one.date.empty() && planning::last_day_of(one.date) < today; });
-    if (due != earliest) return {assessing::when_due(indicator, *due), *due, true, indicator.progress()};
-    const indicator_target& next = *std::prev(earliest);
-    return {assessing::before_due(indicator, next), next, false, indicator.progress()};
+    return assessing::against(indicator, due != earliest ? *due : *std::prev(earliest), due != earliest);
 }
 
 }  // namespace sawt

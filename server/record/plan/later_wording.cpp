@@ -198,5 +198,14 @@ void later_wording::apply_to(strategy_plan& plan) const {
             plan.equal.by_language, [&](const auto& one) { return one.second.find(wording) != std::string::npos; });
 }
 
+text_translations translations_of(const workshop& state) {
+    text_translations all = later_wording(state).translations();
+    for (const auto& [wording, text] : state.plan().translations) {
+        auto& own = all[wording].by_language;
+        own.insert(own.end(), text.by_language.begin(), text.by_language.end());
+    }
+    return all;
+}
+
 }  // namespace planning
 }  // namespace sawt

@@ -12,6 +12,7 @@ public:
     explicit later_wording(const workshop& state);
 
     void apply_to(strategy_plan& plan) const;
+    const text_translations& translations() const { return translated_; }
 
 private:
     void note_hidden(const item_state& it);
@@ -23,7 +24,10 @@ private:
 
     const workshop& state_;
     std::set<std::string> hidden_;
-    std::map<std::string, local_text> translated_;  // by each of its wordings
+    text_translations translated_;  // by each of its wordings
 };
+
+// Of every text of the workshop, by its wording. Where a language occurs twice, the first counts.
+text_translations translations_of(const workshop& state);
 
 }  // namespace sawt::planning

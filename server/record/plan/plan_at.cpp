@@ -20,8 +20,39 @@ namespace planning {
 namespace {
 
 void count_target(const indicator_assessment& one, plan_totals& into) {
-    if (one.is_due) ++into.targets_due;
-    if (one.is_due && one.verdict == indicator_verdict::met) ++into.targets_met;
+    if (!one.is_due) return;
+    ++into.targets_due;
+    if (one.verdict == indicator_verdict::met) ++into.targets_met;
+    if (one.completion && one.completion->timing == deadline_timing::late) ++into.targets_late;
+    if (one.completion && one.completion->timing == deadline_timing::unconfirmed) ++into.targets_unconfirmed;
+}
+
+void take_corrected_spelling(plan_indicator& approved, const plan_indicator& now) {
+    if (is_same_wording(approved.baseline_words, now.baseline_words)) approved.baseline_words = now.baseline_words;
+    for (indicator_target& one : approved.targets)
+        if (const indicator_target* same = with_id(now.targets, one.id);
+            same != nullptr && is_same_wording(one.words, same->words))
+            one.words = same->words;
+}
+
+// A report of release 0.7.0 keeps the amount that it gave as still needed.
+void keep_issued_need(strategy_plan& report, plan_period& period) {
+    const cost_band with_spending = report.totals.funding.needed;
+    for_each_project(report, [](plan_project& one) { one.ignores_spending = true; });
+    report.totals.funding = funding_of(report);
+    if (report.totals.funding.needed != with_spending) period.needed_with_spending = with_spending;
+}
+
+void note_approved_names(strategy_plan& plan) {
+    for_each_subject(plan, [&](const std::string& subject, plan_details& details) {
+        for (const plan_difference& change : plan.revisions) {
+            if (change.is != plan_difference::kind::field || change.subject != subject) continue;
+            plan_indicator* one = with_id(
+                details.indicators, change.field == "sign" ? std::string(first_indicator_id) : change.indicator);
+            if (one != nullptr && change.field == (one->name.empty() ? "sign" : "name"))
+                one->approved_name = change.before.text.in("");
+        }
+    });
 }
 
 // Returns how today's readings compare with the approved targets. `now` is null if the indicator was removed.
@@ -29,6 +60,7 @@ indicator_assessment compare_with_approved(
     plan_indicator approved, plan_indicator* now, bool keeps_readings, const std::string& today) {
     if (now == nullptr) return assess(approved, today);
     if (!approved.target) approved.kind = now->kind;
+    take_corrected_spelling(approved, *now);
     if (keeps_readings) set_records(approved, now->records);
     indicator_assessment assessment = assess(approved, today);
     now->is_approved = true;
@@ -62,20 +94,24 @@ public:
             strategy_plan plan = make({report.to, report.entry, "", report.utc_offset});
             plan.period->from = report.from;
             plan.period->issued = report;
+            if (report.has_earlier_rules) keep_issued_need(plan, *plan.period);
             return plan;
         }
         const register_reader at = reader(
             query.entry == 0 ? state_.last() : std::min(query.entry, state_.last()), query.day, query.utc_offset);
         strategy_plan plan = compared(at, query.has_progress ? progress_detail::all : progress_detail::none,
             query.day.empty() ? query.today : query.day);
+        if (plan.version) plan.revisions = revisions_since(*plan.version, plan, at, at.entry);
+        note_approved_names(plan);
         // A report that was asked for by its entry does not follow itself.
-        if (!query.day.empty()) plan.period = period(at, query.entry == 0 ? at.entry + 1 : at.entry);
+        if (!query.day.empty()) plan.period = period(plan, at, query.entry == 0 ? at.entry + 1 : at.entry);
         plan = with_versions(std::move(plan));
         if (plan.versions.empty()) return plan;
         strategy_plan copy = plan;
         const plan_totals first = compare_targets(copy, version(plan.versions.front().version), at);
         plan.totals.first_targets_due = first.targets_due;
         plan.totals.first_targets_met = first.targets_met;
+        plan.totals.first_targets_on_time = first.targets_on_time();
         return plan;
     }
 
@@ -171,7 +207,7 @@ private:
         strategy_plan plan = room_plan_in(run);
         plan.entry = at.entry;
         plan.today = today;
-        plan.running_day = today.empty() || at.day.empty() ? today : day_at(start_of_day(today, 0) + day_seconds, 0);
+        plan.running_day = today.empty() || at.day.empty() ? today : day_after(today);
         // Those who join after the approval did not make the plan. A head count is the organisers' own correction.
         if (approved != nullptr && plan.attendance.basis != attendance_basis::head_count)
             plan.attendance = approved->attendance;
@@ -189,15 +225,23 @@ private:
                 if (approved == nullptr && !dropped.contains(subject)) count_target(one.assessment, plan.totals);
             }
         });
-        if (approved != nullptr) plan.revisions = differences_between(*approved, plan, all_, at, false);
         return plan;
+    }
+
+    // `recorded` is the entry whose translations the plan has.
+    std::vector<plan_difference> revisions_since(
+        const approved_version& which, const strategy_plan& plan, const register_reader& at, entry_number recorded) {
+        const rewording_finder wordings(state_, which.recorded_entry, recorded);
+        return revisions_between(version(which), plan, all_, at, wordings, has_content_);
     }
 
     const strategy_plan& version(const approved_version& which) {
         if (const auto made = versions_.find(which.number); made != versions_.end()) return made->second;
         const approved_version* previous = version_at({which.recorded_entry - 1});
-        strategy_plan plan = compose({which.entry, "", which.utc_offset}, progress_detail::membership,
-            previous == nullptr ? nullptr : &version(*previous), "");
+        const register_reader at{which.entry, "", which.utc_offset};
+        strategy_plan plan =
+            compose(at, progress_detail::membership, previous == nullptr ? nullptr : &version(*previous), "");
+        if (previous != nullptr) plan.revisions = revisions_since(*previous, plan, at, which.recorded_entry);
         plan.version = which;
         plan.is_version = true;
         for_each_project(plan, [](plan_project& one) {
@@ -217,6 +261,8 @@ private:
         const plan_totals counts = compare_targets(plan, approved, at);
         plan.totals.targets_due = counts.targets_due;
         plan.totals.targets_met = counts.targets_met;
+        plan.totals.targets_late = counts.targets_late;
+        plan.totals.targets_unconfirmed = counts.targets_unconfirmed;
         return plan;
     }
 
@@ -239,18 +285,21 @@ private:
         const std::set<std::string> dropped = dropped_subjects(approved);
         for_each_subject(approved, [&](const std::string& subject, const plan_details& details) {
             if (dropped.contains(subject)) return;
-            for (const plan_indicator& one : details.indicators) {
+            for (plan_indicator one : details.indicators) {
                 plan_indicator* now =
                     current.contains(subject) ? with_id(current[subject]->indicators, one.id) : nullptr;
-                const bool keeps_readings =
-                    at.readings_since(row_at(all_, {.subject = subject, .indicator = one.id})) <= approved.entry;
-                count_target(compare_with_approved(one, now, keeps_readings, plan.running_day), counts);
+                const register_row& row = row_at(all_, {.subject = subject, .indicator = one.id});
+                const bool keeps_readings = at.readings_since(row) <= approved.entry;
+                // A direction that was stated after the approval applies to the approved target too.
+                if (one.bound == target_bound::unknown)
+                    one.bound = enum_named(at.text(row, property::bound), target_bound::less_than).value_or(one.bound);
+                count_target(compare_with_approved(std::move(one), now, keeps_readings, plan.running_day), counts);
             }
         });
         return counts;
     }
 
-    plan_period period(const register_reader& at, entry_number issued_before) {
+    plan_period period(const strategy_plan& plan, const register_reader& at, entry_number issued_before) {
         plan_period made{"", at.day};
         if (has_content_) made.narrative = at.text(subject_in(all_, strategy_subject).own, property::narrative, at.day);
         for (const approved_version& one : all_.versions)
@@ -264,11 +313,12 @@ private:
                 made.withdrawn.push_back(one);
         if (!made.previous) return made;
         const issued_report& previous = *made.previous;
-        made.from = previous.to == at.day ? previous.from : day_at(start_of_day(previous.to, 0) + day_seconds, 0);
+        made.from = previous.to == at.day ? previous.from : day_after(previous.to);
         const register_reader then = reader(previous.entry, previous.to, previous.utc_offset),
                               now = reader(at.entry, previous.to, previous.utc_offset);
-        made.corrections = differences_between(
-            compared(then, progress_detail::all, ""), compared(now, progress_detail::all, ""), all_, now, true);
+        const strategy_plan issued = compared(then, progress_detail::all, "");
+        made.corrections = corrections_between(issued, compared(now, progress_detail::all, ""), all_, now);
+        made.lost_funding = funding_lost_between(issued, plan, all_, at);
         return made;
     }
 

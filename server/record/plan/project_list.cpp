@@ -1,6 +1,7 @@
 #include "server/record/plan/project_list.hpp"
 
 #include "server/record/counting/exact_cost.hpp"
+#include "server/record/plan/deadlines.hpp"
 #include "server/record/plan/reviews.hpp"
 #include "server/record/plan/updates.hpp"
 #include "server/record/state/spelling.hpp"
@@ -222,6 +223,7 @@ void apply_to_project(plan_project& project, const project_context& context, con
     }
     if (project.adopted_by == project.by) project.adopted_by.reset();
     if (context.progress == progress_detail::none) restore_deadline(project);
+    add_completion(project, context.all, context.at);
 }
 
 }  // namespace

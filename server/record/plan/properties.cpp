@@ -11,54 +11,56 @@ namespace sawt::planning {
 
 namespace {
 
-// In the order of plan_property.
-constexpr std::array<property_rule, static_cast<std::size_t>(property::committed) + 1> property_rules{{
-    {"vision", of_strategy, value_type::sentence},
-    {"start", of_strategy | of_project, value_type::period, key_type::none, true},
-    {"end", of_strategy, value_type::period, key_type::none, true},
-    {"background", of_strategy, value_type::text},
-    {"governance", of_strategy, value_type::text},
-    {"language", of_strategy, value_type::line},
-    {"published", of_strategy, value_type::flag},
-    {"slide", of_strategy, value_type::flag, key_type::id},
-    {"chapter", of_strategy, value_type::flag, key_type::id},
-    {"narrative", of_strategy, value_type::text, key_type::day},
-    {"description", of_subject, value_type::text},
-    {"risks", of_subject, value_type::text},
-    {"objective", of_project, value_type::line},
-    {"included", of_project, value_type::flag, key_type::none, true},
-    {"what", of_project, value_type::sentence},
-    {"lead", of_project, value_type::sentence},
-    {"with", of_project, value_type::sentence},
-    {"step", of_project, value_type::sentence},
-    {"sign", of_project, value_type::sentence},
-    {"by", of_project, value_type::deadline, key_type::none, true},
-    {"cost", of_project, value_type::whole, key_type::none, true},
-    {"status", of_project, value_type::status, key_type::update},
-    {"spent", of_project, value_type::whole, key_type::update},
-    {"news", of_project, value_type::news, key_type::update},
-    {"news_translation", of_project, value_type::news, key_type::translation},
-    {"name", of_indicator | of_funding, value_type::sentence},
-    {"unit", of_indicator, value_type::line, key_type::none, true},
-    {"source", of_indicator, value_type::sentence},
-    {"kind", of_indicator, value_type::kind, key_type::none, true},
-    {"bound", of_indicator, value_type::bound, key_type::none, true},
-    {"baseline", of_indicator, value_type::number, key_type::none, true},
-    {"baseline_words", of_indicator, value_type::sentence, key_type::none, true},
-    {"baseline_date", of_indicator, value_type::date, key_type::none, true},
-    {"target", of_indicator, value_type::number, key_type::target, true},
-    {"target_words", of_indicator, value_type::sentence, key_type::target, true},
-    {"target_date", of_indicator, value_type::date, key_type::target, true},
-    {"reading", of_indicator, value_type::number, key_type::reading},
-    {"women", of_indicator, value_type::number, key_type::reading},
-    {"reached", of_indicator, value_type::flag, key_type::reading},
-    {"note", of_indicator, value_type::sentence, key_type::reading},
-    {"readings_cleared", of_indicator, value_type::flag, key_type::none, true},
-    {"removed", of_indicator | of_funding, value_type::flag, key_type::none, true},
-    {"amount", of_funding, value_type::amount, key_type::none, true},
-    {"committed", of_funding, value_type::flag, key_type::none, true},
+using role = property_role;
+
+// In the order of plan_property. An approval fixes a project's objective, so changing it afterwards has no effect.
+constexpr std::array<property_rule, static_cast<std::size_t>(property::count)> property_rules{{
+    {"vision", role::commitment, of_strategy, value_type::sentence},
+    {"start", role::commitment, of_strategy | of_project, value_type::period, key_type::none, true},
+    {"end", role::commitment, of_strategy, value_type::period, key_type::none, true},
+    {"background", role::commitment, of_strategy, value_type::text},
+    {"governance", role::commitment, of_strategy, value_type::text},
+    {"language", role::presentation, of_strategy, value_type::line},
+    {"published", role::presentation, of_strategy, value_type::flag},
+    {"slide", role::presentation, of_strategy, value_type::flag, key_type::id},
+    {"chapter", role::presentation, of_strategy, value_type::flag, key_type::id},
+    {"narrative", role::progress, of_strategy, value_type::text, key_type::day},
+    {"description", role::commitment, of_subject, value_type::text},
+    {"risks", role::commitment, of_subject, value_type::text},
+    {"objective", role::presentation, of_project, value_type::line},
+    {"included", role::commitment, of_project, value_type::flag, key_type::none, true},
+    {"what", role::commitment, of_project, value_type::sentence},
+    {"lead", role::commitment, of_project, value_type::sentence},
+    {"with", role::commitment, of_project, value_type::sentence},
+    {"step", role::commitment, of_project, value_type::sentence},
+    {"sign", role::commitment, of_project, value_type::sentence},
+    {"by", role::commitment, of_project, value_type::deadline, key_type::none, true},
+    {"cost", role::commitment, of_project, value_type::whole, key_type::none, true},
+    {"status", role::progress, of_project, value_type::status, key_type::update},
+    {"spent", role::progress, of_project, value_type::whole, key_type::update},
+    {"news", role::progress, of_project, value_type::news, key_type::update},
+    {"news_translation", role::progress, of_project, value_type::news, key_type::translation},
+    {"name", role::commitment, of_indicator | of_funding, value_type::sentence},
+    {"unit", role::commitment, of_indicator, value_type::line, key_type::none, true},
+    {"source", role::commitment, of_indicator, value_type::sentence},
+    {"kind", role::commitment, of_indicator, value_type::kind, key_type::none, true},
+    {"bound", role::commitment, of_indicator, value_type::bound, key_type::none, true},
+    {"baseline", role::commitment, of_indicator, value_type::number, key_type::none, true},
+    {"baseline_words", role::commitment, of_indicator, value_type::sentence, key_type::none, true},
+    {"baseline_date", role::commitment, of_indicator, value_type::date, key_type::none, true},
+    {"target", role::commitment, of_indicator, value_type::number, key_type::target, true},
+    {"target_words", role::commitment, of_indicator, value_type::sentence, key_type::target, true},
+    {"target_date", role::commitment, of_indicator, value_type::date, key_type::target, true},
+    {"reading", role::progress, of_indicator, value_type::number, key_type::reading},
+    {"women", role::progress, of_indicator, value_type::number, key_type::reading},
+    {"reached", role::progress, of_indicator, value_type::flag, key_type::reading},
+    {"note", role::progress, of_indicator, value_type::sentence, key_type::reading},
+    {"readings_cleared", role::progress, of_indicator, value_type::flag, key_type::none, true},
+    {"removed", role::commitment, of_indicator | of_funding, value_type::flag, key_type::none, true},
+    {"amount", role::commitment, of_funding, value_type::amount, key_type::none, true},
+    {"committed", role::commitment, of_funding, value_type::flag, key_type::none, true},
 }};
-static_assert(property_rules.back().name == "committed");
+static_assert(!property_rules.back().name.empty(), "every property needs a row, with its role");
 
 bool is_digits(std::string_view text, std::size_t most) {
     return !text.empty() && text.size() <= most && text.find_first_not_of("0123456789") == std::string_view::npos;
@@ -113,6 +115,13 @@ std::optional<property> property_named(std::string_view name) {
     for (std::size_t index = 0; index < property_rules.size(); ++index)
         if (property_rules[index].name == name) return static_cast<property>(index);
     return std::nullopt;
+}
+
+std::vector<property> commitment_fields() {
+    std::vector<property> all;
+    for (std::size_t index = 0; index < property_rules.size(); ++index)
+        if (property_rules[index].role == property_role::commitment) all.push_back(static_cast<property>(index));
+    return all;
 }
 
 bool is_added_project(std::string_view subject) { return subject != strategy_subject && is_id(subject); }

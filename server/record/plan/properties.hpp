@@ -56,7 +56,8 @@ enum class plan_property : std::uint8_t {
     readings_cleared,
     removed,
     amount,
-    committed
+    committed,
+    count  // the number of properties
 };
 
 namespace planning {
@@ -92,8 +93,12 @@ enum class key_type : std::uint8_t { none, id, target, day, reading, update, tra
 inline constexpr unsigned of_strategy = 1, of_objective = 2, of_project = 4, of_indicator = 8, of_funding = 16,
                           of_subject = of_strategy | of_objective | of_project;
 
+// After an approval, documents list every change to a commitment.
+enum class property_role : std::uint8_t { commitment, progress, presentation };
+
 struct property_rule {
     std::string_view name;
+    property_role role;
     unsigned owners;
     value_type type;
     key_type key = key_type::none;
@@ -102,6 +107,7 @@ struct property_rule {
 
 const property_rule& rule_of(property which);
 std::optional<property> property_named(std::string_view name);
+std::vector<property> commitment_fields();
 
 // It replaces an answer of the room.
 inline bool is_answer(property which) { return which >= property::what && which <= property::cost; }

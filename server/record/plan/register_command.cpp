@@ -2,10 +2,13 @@
 
 #include "server/record/plan/dates.hpp"
 #include "server/record/plan/field_changes.hpp"
+#include "server/record/plan/later_wording.hpp"
 #include "server/record/plan/reviews.hpp"
 #include "server/record/plan/room_plans.hpp"
 #include "server/record/results/round_filter.hpp"
 #include "server/record/state/command_refusal.hpp"
+
+#include <nlohmann/json.hpp>
 
 #include <algorithm>
 
@@ -66,6 +69,11 @@ struct request_check {
     }
 
     std::optional<refusal> operator()(const withdraw_request& one) const {
+        if (one.decision != 0) {
+            const review_decision* decision = recorded_at(all, one.decision);
+            if (decision == nullptr || decision->withdrawn) return refusal{reason::overtaken, "", {}};
+            return check_changes(all, {field_change{{decision->subject, property::included}, {}}}, state.last());
+        }
         const approved_version* latest = latest_version(all);
         const bool is_allowed = one.report != 0
             ? one.report <= all.reports.size() && !all.reports[one.report - 1].withdrawn
@@ -95,12 +103,17 @@ struct request_effect {
         one.recorded_entry = source->entry;
         one.recorded_at = source->at;
         one.utc_offset = utc_offset;
+        auto& kept = all.issued_translations;
+        auto texts = std::make_shared<const text_translations>(translations_of(state));
+        if (!kept.empty() && *kept.rbegin()->second == *texts) texts = kept.rbegin()->second;
+        kept[source->entry] = std::move(texts);
     }
 
     void operator()(const approved_version& one) const { record(all.versions.emplace_back(one)); }
     void operator()(const issued_report& one) const { record(all.reports.emplace_back(one)); }
 
     void operator()(const withdraw_request& one) const {
+        if (one.decision != 0) return withdraw_decision(all, one.decision, *source);
         (one.report != 0 ? all.reports[one.report - 1].withdrawn : all.versions[one.version - 1].withdrawn) =
             plan_withdrawal{source->entry, source->at, source->reason};
     }
@@ -125,10 +138,21 @@ std::optional<refusal> check_register_on_arrival(const act& command, utc_seconds
     return refuse_command("plan-future-date", request->latest_date + " is in the future");
 }
 
+std::string with_reporting_rules(const std::string& set) {
+    nlohmann::json request = nlohmann::json::parse(set, nullptr, false);
+    for (const char* name : {"approve", "issue"}) {
+        if (!request.contains(name) || !request[name].is_object()) continue;
+        request[name]["rules"] = reporting_rules;
+        return request.dump();
+    }
+    return set;
+}
+
 void apply_register_command(const workshop& state, plan_register& all, const act& command, change_source source) {
     const auto request = std::get<register_request>(read_register_request(command.set));
     source.from = request.from;
     source.reason = request.reason;
+    source.decided_by = request.decided_by;
     std::visit(request_effect{state, all, std::make_shared<const change_source>(std::move(source)), request.utc_offset},
         request.what);
 }

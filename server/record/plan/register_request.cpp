@@ -17,12 +17,16 @@ public:
     using json = nlohmann::json;
 
     std::variant<register_request, refusal> read(const json& set) {
-        allow(set, {"changes", "move", "approve", "issue", "withdraw", "decide", "from", "reason", "utc_offset"});
-        if (set.size() != 1 + set.count("from") + set.count("reason") + set.count("utc_offset"))
+        allow(set,
+            {"changes", "move", "approve", "issue", "withdraw", "decide", "from", "reason", "decided_by",
+                "utc_offset"});
+        if (set.size() !=
+            1 + set.count("from") + set.count("reason") + set.count("decided_by") + set.count("utc_offset"))
             fail(malformed_command("set must have one of changes, move, approve, issue and withdraw"));
         if (problem_) return *problem_;
         if (set.contains("from")) request_.from = day(set, "from");
         request_.reason = words(set, "reason", value_type::sentence, set.contains("withdraw"));
+        request_.decided_by = words(set, "decided_by", value_type::line, false);
         request_.utc_offset = whole(set, "utc_offset", -utc_offset_max, utc_offset_max);
         if (set.contains("changes")) request_.what = read_changes(set["changes"]);
         if (set.contains("move")) request_.what = read_move(set["move"]);
@@ -138,8 +142,9 @@ private:
     }
 
     approved_version read_approval(const json& given) {
-        allow(given, {"number", "body", "date", "entry"});
+        allow(given, {"number", "body", "date", "entry", "rules"});
         approved_version one;
+        one.has_earlier_rules = whole(given, "rules", reporting_rules, reporting_rules) == 0;
         one.number = static_cast<std::uint32_t>(whole(given, "number"));
         one.entry = whole(given, "entry");
         one.body = words(given, "body", value_type::line, true);
@@ -148,8 +153,9 @@ private:
     }
 
     issued_report read_report(const json& given) {
-        allow(given, {"number", "from", "to"});
+        allow(given, {"number", "from", "to", "rules"});
         issued_report one;
+        one.has_earlier_rules = whole(given, "rules", reporting_rules, reporting_rules) == 0;
         one.number = static_cast<std::uint32_t>(whole(given, "number"));
         one.from = day(given, "from");
         one.to = day(given, "to");
@@ -158,10 +164,10 @@ private:
     }
 
     withdraw_request read_withdrawal(const json& given) {
-        allow(given, {"version", "report"});
-        if (given.size() != 1) fail(malformed_command("set.withdraw must name a version or a report"));
-        return {
-            static_cast<std::uint64_t>(whole(given, "version")), static_cast<std::uint64_t>(whole(given, "report"))};
+        allow(given, {"version", "report", "decision"});
+        if (given.size() != 1) fail(malformed_command("set.withdraw must name a version, a report or a decision"));
+        const auto number = [&](const char* name) { return static_cast<std::uint64_t>(whole(given, name)); };
+        return {number("version"), number("report"), number("decision")};
     }
 
     bool flag(const json& object, const std::string& name) {

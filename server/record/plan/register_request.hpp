@@ -5,6 +5,9 @@
 
 namespace sawt::planning {
 
+// The server adds it to each version and report as `rules`. Those of release 0.7.0 have none.
+inline constexpr std::int64_t reporting_rules = 2;
+
 struct field_change {
     field_address address;
     plan_value value;
@@ -14,9 +17,9 @@ struct move_request {
     std::string from, to;
 };
 
-// One of the two is 0.
+// All but one are 0. A decision is named by its entry.
 struct withdraw_request {
-    std::uint64_t version = 0, report = 0;
+    std::uint64_t version = 0, report = 0, decision = 0;
 };
 
 struct register_request {
@@ -24,7 +27,7 @@ struct register_request {
     std::variant<std::vector<field_change>, move_request, approved_version, issued_report, withdraw_request,
         review_decision>
         what;
-    std::string from, reason;
+    std::string from, reason, decided_by;
     std::int64_t utc_offset = 0;
     std::string latest_date;  // of those that must not be in the future
 };

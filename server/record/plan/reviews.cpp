@@ -3,6 +3,7 @@
 #include "server/record/plan/dates.hpp"
 #include "server/record/plan/project_list.hpp"
 #include "server/record/results/plan_projects.hpp"
+#include "server/record/state/spelling.hpp"
 
 #include <sawt/role.hpp>
 
@@ -121,8 +122,10 @@ nlohmann::json decision_json(const review_decision& decision) {
 }
 
 void record_decision(const workshop& state, plan_register& all, review_decision decision, change_source source) {
-    for (const review_decision& earlier : all.decisions)
-        if (is_same_decision(earlier, decision) && (earlier.is_accepted || !decision.is_accepted)) return;
+    const auto earlier = std::find_if(all.decisions.rbegin(), all.decisions.rend(),
+        [&](const review_decision& one) { return is_same_decision(one, decision); });
+    if (earlier != all.decisions.rend() && !earlier->withdrawn && (earlier->is_accepted || !decision.is_accepted))
+        return;
     const strategy_plan plan = plan_at(state, {}, {}, false);
     const plan_project* project = project_in(plan, decision.subject);
     const project_status status = project == nullptr ? project_status::not_started : project->status();
@@ -147,10 +150,41 @@ void record_decision(const workshop& state, plan_register& all, review_decision 
         record(property::status, "dropped", day);
 }
 
-const review_decision* accepted_at(const plan_register& all, entry_number entry) {
+void withdraw_decision(plan_register& all, entry_number recorded, change_source source) {
+    review_decision& decision = *std::ranges::find(all.decisions, recorded, &review_decision::entry);
+    decision.withdrawn = plan_withdrawal{source.entry, source.at, source.reason};
+    source.from = decision.date;
+    const auto shared = std::make_shared<const change_source>(std::move(source));
+    const register_row row = subject_in(all, decision.subject).own;  // a copy, because recording changes it
+    for (const property field : {property::included, property::status})
+        for (const auto& [key, changes] : history_of(row, field)) {
+            if (changes.back().source->entry != recorded) continue;
+            const plan_value before = changes.size() > 1 ? changes[changes.size() - 2].value : plan_value();
+            record_change(all, {decision.subject, field, key}, before, shared);
+        }
+}
+
+const review_decision* recorded_at(const plan_register& all, entry_number entry) {
     const auto found = std::partition_point(
         all.decisions.begin(), all.decisions.end(), [&](const review_decision& one) { return one.entry < entry; });
-    return found != all.decisions.end() && found->entry == entry && found->is_accepted ? &*found : nullptr;
+    return found != all.decisions.end() && found->entry == entry ? &*found : nullptr;
+}
+
+const review_decision* accepted_at(const plan_register& all, entry_number entry) {
+    const review_decision* found = recorded_at(all, entry);
+    return found != nullptr && found->is_accepted ? found : nullptr;
+}
+
+local_text title_at_vote(
+    const plan_project& project, const review_decision& decision, const plan_register& all, const register_reader& at) {
+    const auto own = project.original.find("what");
+    std::string title = own == project.original.end() ? project.what : own->second;
+    for (const plan_change& one : changes_of(subject_in(all, project.subject).own, property::what))
+        if (one.source->entry < decision.entry && day_at(one.source->at, at.utc_offset) <= decision.date)
+            title = is_cleared(one.value) && own != project.original.end() ? own->second : value_text(one.value);
+    if (title.empty() || project.hidden_answers.contains("what") || differs_only_in_spelling(title, project.what))
+        return answer_text(project, property::what);
+    return {{{"", title}}};
 }
 
 std::vector<review_decision> decisions_in(
@@ -160,9 +194,10 @@ std::vector<review_decision> decisions_in(
         if (one.entry > at.entry || !at.covers(one.date)) continue;
         std::erase_if(listed, [&](const review_decision& earlier) { return is_same_decision(earlier, one); });
         review_decision& latest = listed.emplace_back(one);
+        if (one.withdrawn && one.withdrawn->entry > at.entry) latest.withdrawn.reset();
         if (const plan_project* project = project_in(plan, one.subject)) {
             latest.number = project->number;
-            latest.title = answer_text(*project, property::what);
+            latest.title = title_at_vote(*project, one, all, at);
         } else if (one.answers.contains("what")) {
             latest.title.by_language.emplace_back("", one.answers.at("what"));
         }

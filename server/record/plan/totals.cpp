@@ -20,6 +20,17 @@ cost_band sum(const std::optional<cost_band>& total, const cost_band& cost) {
         total->upto && cost.upto ? std::optional<rational>(*total->upto + *cost.upto) : std::nullopt};
 }
 
+// What the project will have cost in the end. It has no upper bound if that is unknown.
+cost_band expected_cost(const plan_project& one) {
+    const bool is_dropped = one.status() == project_status::dropped;
+    const cost_band estimate = is_dropped ? cost_band{0, rational(0)} : one.cost.value_or(cost_band{});
+    if (!one.spent || one.ignores_spending) return estimate;
+    const rational spent(*one.spent);
+    if (one.is_spending_final) return {spent, spent};
+    return {
+        std::max(estimate.above, spent), estimate.upto ? std::max(*estimate.upto, spent) : std::optional<rational>()};
+}
+
 void add_project(strategy_plan& plan, const plan_project& one) {
     plan_totals& totals = plan.totals;
     if (one.spent && (!one.is_void || one.approved)) {
@@ -33,6 +44,8 @@ void add_project(strategy_plan& plan, const plan_project& one) {
     if (one.cost) totals.cost = sum(totals.cost, one.is_active() ? *one.cost : cost_band{0, rational(0)});
     if (!one.cost && one.is_active()) ++totals.uncosted;
     if (one.status() == project_status::done) ++totals.done;
+    if (one.completion && one.completion->timing == deadline_timing::late) ++totals.done_late;
+    if (one.completion && one.completion->timing == deadline_timing::unconfirmed) ++totals.done_unconfirmed;
     if (one.status() == project_status::not_started) ++totals.not_started;
     if (one.status() == project_status::in_progress) ++totals.in_progress;
     if (is_overdue(one, plan.running_day)) ++totals.overdue;
@@ -46,15 +59,13 @@ funding_status funding_of(const plan_project& project) {
     funding_status status;
     for (const funding_source& one : project.details.funding)
         (one.is_committed ? status.committed : status.requested) += one.amount;
-    if (project.status() == project_status::dropped) {
-        status.requested = 0;
-        status.needed.upto = 0;
-    } else if (const auto& cost = project.cost) {
-        status.needed.above = at_least_zero(cost->above - status.committed);
-        status.unrequested = at_least_zero(status.needed.above - status.requested);
-        if (cost->upto) status.needed.upto = at_least_zero(*cost->upto - status.committed);
-        if (cost->upto) status.surplus = at_least_zero(status.committed - *cost->upto);
-    }
+    const bool is_dropped = project.status() == project_status::dropped;
+    const cost_band cost = summing::expected_cost(project);
+    if (is_dropped) status.requested = 0;
+    status.needed.above = at_least_zero(cost.above - status.committed);
+    status.unrequested = at_least_zero(status.needed.above - status.requested);
+    if (cost.upto) status.needed.upto = at_least_zero(*cost.upto - status.committed);
+    if (cost.upto && !is_dropped) status.surplus = at_least_zero(status.committed - *cost.upto);
     status.requested_above_need = at_least_zero(status.requested - status.needed.above);
     return status;
 }

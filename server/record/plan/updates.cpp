@@ -80,6 +80,29 @@ std::optional<std::uint64_t> read_spent(const register_row& project, const regis
     return whole_amount(latest_update(project, property::spent, at));
 }
 
+std::string last_spending_day(const register_row& project, const register_reader& at) {
+    std::string latest;
+    for_each_update(
+        project, property::spent, at, [&](const update_order& order, const std::string&, const plan_change&) {
+            latest = std::max(latest, order.first);
+        });
+    return latest;
+}
+
+std::vector<std::pair<std::string, project_status>> read_statuses(
+    const register_row& project, const register_reader& at) {
+    std::multimap<update_order, project_status> ordered;
+    for_each_update(
+        project, property::status, at, [&](const update_order& order, const std::string&, const plan_change& change) {
+            ordered.emplace(order,
+                enum_named(value_text(change.value), project_status::dropped).value_or(project_status::not_started));
+        });
+    std::vector<std::pair<std::string, project_status>> all;
+    all.reserve(ordered.size());
+    for (const auto& [order, status] : ordered) all.emplace_back(order.first, status);
+    return all;
+}
+
 std::vector<project_update> read_timeline(const register_row& project, const register_reader& at) {
     std::multimap<update_order, project_update> steps;
     std::set<std::string_view> keys;

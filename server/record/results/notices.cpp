@@ -47,6 +47,18 @@ std::vector<replaced_wording> replaced_wordings(const amendment& edit, const std
     return all;
 }
 
+// Whether an earlier edit introduced the wording, with voting closed from then until this edit.
+bool is_unseen_by_voters(const std::string& wording, const amendment& edit, const std::vector<amendment>& all) {
+    const auto has_wording = [&](const local_text& text) {
+        return std::ranges::any_of(text.by_language, [&](const auto& one) { return one.second == wording; });
+    };
+    const auto first = std::ranges::find_if(all, [&](const amendment& one) {
+        return one.option == edit.option && (has_wording(one.before) || has_wording(one.after));
+    });
+    return first != all.end() && !has_wording(first->before) && first->is_after_close && edit.is_after_close &&
+        first->round == edit.round && first->ballots == edit.ballots;
+}
+
 const kinds::kind& kind_of(const replaced_wording& one, bool changes_meaning) {
     if (changes_meaning) return kinds::earlier_wording;
     if (differs_only_in_spelling(one.before, one.after)) return kinds::spelling;
@@ -194,6 +206,8 @@ private:
             if (edit.round < round_.number) continue;
             for (replaced_wording& one : replaced_wordings(edit, state_.plan().languages.front())) {
                 const kinds::kind& kind = kind_of(one, edit.changes_meaning);
+                if (&kind == &kinds::earlier_translation && is_unseen_by_voters(one.before, edit, it_.amended))
+                    continue;
                 is_reworded = is_reworded || &kind == &kinds::earlier_wording;
                 is_retranslated = is_retranslated || &kind == &kinds::earlier_translation;
                 if (edit.is_before_hidden) one.before = hidden_text_mark;

@@ -397,11 +397,6 @@ bool is_budget(const item& vote) {
     return traits != nullptr && traits->ballot == ballot_form::budget;
 }
 
-bool is_overdue(const plan_project& project, std::string_view today) {
-    const bool is_expected = project.status() != project_status::done && project.status() != project_status::dropped;
-    return is_expected && !project.is_void && !project.by.empty() && project.by < today.substr(0, project.by.size());
-}
-
 strategy_plan room_plan_of(const workshop& of, const round_filter& admits) {
     if (of.plan().review_of.code.empty()) return planner(of, admits).make();
     // A review has no plan of its own, so that no project is counted twice.

@@ -20,28 +20,21 @@ std::string_view name_of(plan_loose_end::kind is) {
     return names[static_cast<std::size_t>(is)];
 }
 
-json project_json(const plan_project& one, bool with_names) {
-    json project{{"item", one.item}, {"id", one.id}, {"table", one.table}};
-    for (const auto& [name, text] : {std::pair{"what", &one.what}, {"lead", &one.lead}, {"with", &one.with},
-             {"step", &one.step}, {"by", &one.by}, {"sign", &one.sign}})
-        if (!text->empty()) project[name] = *text;
-    if (!one.number.empty()) project["number"] = one.number;
-    if (one.cost) project["cost"] = cost_json(*one.cost);
-    if (!one.translations.empty()) project["translations"] = one.translations;
-    if (!one.timeline.empty())
-        project.update({{"status", to_text(one.status())}, {"timeline", timeline_json(one.timeline)}});
-    if (one.adopted_by) project["adopted_by"] = *one.adopted_by;
-    add_register_members(project, one);
-    if (one.is_void) project["void"] = true;
-    if (one.is_chosen) project["chosen"] = true;
-    if (one.is_planned) project["planned"] = true;
-    if (const auto& funding = one.funding; funding && one.is_chosen)
-        project["funding"] = {{"amount", exact_json(funding->amount)}, {"money", funding->money}};
-    if (one.votes > 0) project["votes"] = one.votes;
-    if (!one.helpers.empty()) project["helpers"] = one.helpers.size();
-    for (const std::string& name : one.helpers)
-        if (with_names && !name.empty()) project["names"].push_back(name);
-    return project;
+void add_history_members(json& to, const plan_project& project) {
+    to["subject"] = project.subject;
+    if (project.origin != project_origin::working_group) to["origin"] = to_text(project.origin);
+    if (project.selected_by) to["by_review"] = project.selected_by->date;
+    if (project.is_taken_up) to["taken_up"] = true;
+    if (!project.changed_answers.empty()) to["changed"] = project.changed_answers;
+    if (!project.approved) return;
+    to["approved"]["by"] = project.approved->by;
+    if (project.approved->cost) to["approved"]["cost"] = cost_json(*project.approved->cost);
+}
+
+void add_timing_members(json& to, const plan_project& project) {
+    if (const std::string day = overdue_from(project); !day.empty()) to["overdue_from"] = day;
+    if (const std::string day = start_overdue_from(project); !day.empty()) to["start_overdue_from"] = day;
+    if (project.completion) to["completion"] = completion_json(*project.completion);
 }
 
 json runoff_json(const plan_runoff& runoff) {
@@ -81,15 +74,33 @@ json cost_json(const cost_band& cost) {
     return band;
 }
 
-void add_register_members(json& to, const plan_project& project) {
-    to["subject"] = project.subject;
-    if (project.origin != project_origin::working_group) to["origin"] = to_text(project.origin);
-    if (project.selected_by) to["by_review"] = project.selected_by->date;
-    if (project.is_taken_up) to["taken_up"] = true;
-    if (!project.changed_answers.empty()) to["changed"] = project.changed_answers;
-    if (!project.approved) return;
-    to["approved"]["by"] = project.approved->by;
-    if (project.approved->cost) to["approved"]["cost"] = cost_json(*project.approved->cost);
+json completion_json(const completion_record& completion) {
+    return {{"timing", to_text(completion.timing)}, {"by", completion.by}};
+}
+
+json project_json(const plan_project& one, bool with_names) {
+    json project{{"item", one.item}, {"id", one.id}, {"table", one.table}};
+    for (const auto& [name, text] : {std::pair{"what", &one.what}, {"lead", &one.lead}, {"with", &one.with},
+             {"step", &one.step}, {"by", &one.by}, {"sign", &one.sign}})
+        if (!text->empty()) project[name] = *text;
+    if (!one.number.empty()) project["number"] = one.number;
+    if (one.cost) project["cost"] = cost_json(*one.cost);
+    if (!one.translations.empty()) project["translations"] = one.translations;
+    if (!one.timeline.empty())
+        project.update({{"status", to_text(one.status())}, {"timeline", timeline_json(one.timeline)}});
+    if (one.adopted_by) project["adopted_by"] = *one.adopted_by;
+    add_history_members(project, one);
+    add_timing_members(project, one);
+    if (one.is_void) project["void"] = true;
+    if (one.is_chosen) project["chosen"] = true;
+    if (one.is_planned) project["planned"] = true;
+    if (const auto& funding = one.funding; funding && one.is_chosen)
+        project["funding"] = {{"amount", exact_json(funding->amount)}, {"money", funding->money}};
+    if (one.votes > 0) project["votes"] = one.votes;
+    if (!one.helpers.empty()) project["helpers"] = one.helpers.size();
+    for (const std::string& name : one.helpers)
+        if (with_names && !name.empty()) project["names"].push_back(name);
+    return project;
 }
 
 void add_register_members(json& to, const strategy_plan& plan) {

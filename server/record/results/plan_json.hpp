@@ -7,8 +7,12 @@ namespace sawt {
 
 nlohmann::json cost_json(const cost_band& cost);
 
-// These add what the register says about a project, and about the plan's version and total.
-void add_register_members(nlohmann::json& to, const plan_project& project);
+nlohmann::json completion_json(const completion_record& completion);
+
+// A project, with its values as the plan message has them. Other layouts start from this.
+nlohmann::json project_json(const plan_project& project, bool with_names = false);
+
+// Adds the plan's version and total.
 void add_register_members(nlohmann::json& to, const strategy_plan& plan);
 
 }  // namespace sawt

@@ -162,6 +162,15 @@ std::uint32_t format_for_project(const nlohmann::json& set) {
     return sets_progress(set) ? 4 : 1;
 }
 
+std::uint32_t format_for_register(const nlohmann::json& set) {
+    const auto has = [&](const char* request, const char* member) {
+        return set.contains(request) && set[request].contains(member);
+    };
+    return set.contains("decided_by") || has("approve", "rules") || has("issue", "rules") || has("withdraw", "decision")
+        ? 9
+        : 1;
+}
+
 std::uint32_t format_for_closing(const act& command) {
     if (command.present || (command.what == deed::annul && command.then)) return 9;
     return command.voters && command.voters->cut_off > 0 ? 7 : 1;
@@ -188,6 +197,7 @@ std::uint32_t format_for_content(const act& command) {
             if (command.look.face == "adopted" || command.look.theme == "contrast") return 5;
             return command.view == "questions" ? 4 : 1;
         case deed::project: return format_for_project(parse_agenda_part(command.set));
+        case deed::plan_register: return format_for_register(parse_agenda_part(command.set));
         case deed::cover:
         case deed::uncover: return is_long_idea(command.word.value_or("")) ? 3 : 1;
         case deed::merge:

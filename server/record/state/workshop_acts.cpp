@@ -197,6 +197,7 @@ void workshop::take_amend(item_state& it, const act& done, const moment& at) {
     if (voted != it.rounds.rend() && *text != done.text) {
         it.amended.push_back({at.number, at.at, done.option.value_or(""), *text, done.text, voted->number,
             voted->ballots_kept(), done.changes_meaning});
+        it.amended.back().is_after_close = it.now().status != item_status::open;
     }
     *text = done.text;
     if (done.body.empty()) return;
