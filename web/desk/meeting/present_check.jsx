@@ -14,11 +14,19 @@ import { hasTooFewToClose } from '../state/warnings.js';
 import { HEAD_COUNT_MAX, selectText } from './head_count_dialog.jsx';
 import { peopleNeeded } from './rules.js';
 
-/** Only the participant list names proxies. An unreadable list must not keep a vote open. @param {Desk} desk */
+let is_loading_list = false;
+
+/**
+ * Only the participant list names proxies. An unreadable list must not keep a vote open.
+ * @param {Desk} desk @returns {Promise<number | null>} null for a second press, so that only the first one asks
+ */
 async function countUnusedProxies(desk) {
   if (desk.state.workshop?.admission !== 'cards') return 0;
+  if (is_loading_list) return null;
   const list = createCardList(desk, desk.key, () => {});
+  is_loading_list = true;
   await list.load().catch(({ message }) => desk.notices.refuse(message));
+  is_loading_list = false;
   return unusedProxies(attendeesOf(list)).length;
 }
 
@@ -26,6 +34,7 @@ async function countUnusedProxies(desk) {
 export async function closeUnlessProxiesAreMissing(desk, item) {
   const count = await countUnusedProxies(desk),
     close = () => desk.commands.sendClose(item);
+  if (count === null) return;
   if (count === 0) return close();
   confirmDialog(desk, {
     name: 'unused-proxies',
@@ -39,7 +48,7 @@ export async function closeUnlessProxiesAreMissing(desk, item) {
 /** @param {Desk} desk @param {Item} item whose majority is of those present */
 export async function confirmThosePresent(desk, item) {
   const proxies = await countUnusedProxies(desk);
-  showDialog(desk, () => <ThosePresent opened={item} proxies={proxies} />);
+  if (proxies !== null) showDialog(desk, () => <ThosePresent opened={item} proxies={proxies} />);
 }
 
 /** @param {{opened: Item, proxies: number}} props the vote as it was when the dialog opened, and the unused proxies */
