@@ -339,7 +339,9 @@ private:
             add_if_changed(kind::status, {.status = before.status()}, {.status = after.status()}, {property::status});
         add_if_changed(kind::cost, {before.cost}, {after.cost}, {property::cost});
         add_if_changed(kind::deadline, {.date = before.by}, {.date = after.by}, {property::by});
-        for (const auto& [field, member] : text_answers) compare_wording(field, before.*member, after.*member);
+        for (const auto& [field, member] : text_answers)
+            if (!after.hidden_answers.contains(std::string(rule_of(field).name)))
+                compare_wording(field, before.*member, after.*member);
         compare_other_fields(of_project);
         compare_indicators(before.details, after.details,
             answer_text(after.sign.empty() ? before : after, property::sign), before.sign);
