@@ -59,7 +59,7 @@ export class RandomHistory {
   #noteSheet(plan, position, { what, lead, cost, by }) {
     const subject = projectsOf(plan).find((one) => one.what[''] === what).id;
     this.projects.push({ subject, what, lead, position, since: this.today });
-    this.#note(plan.entry, changesOf({ subject }, { cost, by }));
+    this.#note(plan.entry, changesOf({ subject }, { what, cost, by }));
   }
 
   #noteSelection(entry, winners) {
@@ -71,14 +71,14 @@ export class RandomHistory {
     this.#note(await record(this.running, { changes, from, reason: 'Sample reason' }), changes, from);
   }
 
-  async #olderProjectCommand({ position, what }, set) {
+  async #olderProjectCommand({ position, subject }, set) {
     const [{ projects }] = (await readJson(this.running, 'projects')).workshops,
-      { base } = projects.find((one) => one.what === what);
+      { base } = projects.find((one) => one.subject === subject);
     return (await this.day.desk.act('project', { item: 'tables', option: position, base, set })).entry;
   }
 
   #fund({ subject, since }, committed = this.random.of(['on', 'on', 'off'])) {
-    const values = { name: 'Sample fund', amount: this.#amount(), committed };
+    const values = { name: 'Sample fund', amount: this.#amount(), committed, removed: null };
     return this.#change(changesOf({ subject, funding: 'a' }, values), this.#maybeEarlier(since));
   }
 
@@ -128,6 +128,16 @@ export class RandomHistory {
       const place = { subject: this.random.of(this.objectives), indicator: 'a', key: this.dayFrom() };
       return this.#change(changesOf(place, { reading: this.#figure() }));
     },
+    catchUp: () => {
+      const place = { subject: this.random.of(this.objectives), indicator: 'a' },
+        { subject, since } = this.random.of(this.projects);
+      return this.#change([
+        ...changesOf({ ...place, key: this.dayFrom(daysAfter(this.today, -60)) }, { reading: '0.5' }),
+        ...changesOf({ ...place, key: this.today }, { reading: '95' }),
+        ...changesOf({ subject, key: this.dayFrom(since) }, { status: 'done' }),
+        ...changesOf({ subject }, { by: this.dayFrom().slice(0, 7) }),
+      ]);
+    },
     correctReading: async () => {
       const { subject, key } = this.random.of(this.model.changes.filter(({ field }) => field === 'reading')) ?? {},
         reading = this.random.of([this.#figure(), null]);
@@ -140,6 +150,24 @@ export class RandomHistory {
       );
     },
     fund: () => this.#fund(this.random.of(this.projects)),
+    withdrawFunding: async () => {
+      const { subject } = this.random.of(this.model.changes.filter(({ funding }) => funding)) ?? {},
+        project = this.projects.find((one) => one.subject === subject);
+      if (project)
+        await this.#change(changesOf({ subject, funding: 'a' }, { removed: 'on' }), this.#maybeEarlier(project.since));
+    },
+    rename: () => {
+      const { subject, what } = this.random.of(this.projects),
+        objective = this.random.of(this.objectives),
+        stage = this.random.of(['pilot', 'study', 'first phase']);
+      return this.#change([
+        ...changesOf({ subject }, { what: `${what} as a ${stage}` }),
+        ...changesOf(
+          { subject: objective, indicator: 'a' },
+          { name: `Indicator of ${objective.split('/').at(-1)} in the ${stage}` },
+        ),
+      ]);
+    },
     takeUp: () => {
       const { subject, since } = this.#written();
       return this.#change(changesOf({ subject }, { included: 'on' }), this.#maybeEarlier(since));

@@ -21,18 +21,27 @@ const bySubject = (list, valueOf) => Object.fromEntries(list.map((one) => [one.s
 function figuresOf(register, is_version = false) {
   const { totals, objectives, revisions, version } = register;
   return {
-    projects: bySubject(projectsOf(register).filter(isActive), ({ cost, by, status, spent = 0, funding }) => ({
-      cost: amountOf(cost),
-      by,
-      status,
-      spent: Number(spent),
-      committed: Number(funding.committed),
+    projects: bySubject(projectsOf(register).filter(isActive), (project) => ({
+      what: project.what[''],
+      cost: amountOf(project.cost),
+      by: project.by,
+      status: project.status,
+      spent: Number(project.spent ?? 0),
+      committed: Number(project.funding.committed),
+      timing: project.completion?.timing ?? false,
     })),
-    indicators: bySubject(objectives, ({ indicators: [{ targets, latest, assessment }] }) => ({
+    indicators: bySubject(objectives, ({ indicators: [{ name, targets, latest, assessment }] }) => ({
+      name: name[''],
       targets: targets.map(({ date, value }) => ({ date, value })),
       reading: latest?.value,
       verdict: !is_version && assessment.verdict,
+      timing: assessment.completion?.timing ?? false,
     })),
+    sources: bySubject(
+      projectsOf(register).filter(({ planned }) => planned),
+      ({ sources: [source], funding }) => source && `${source.amount} ${funding.committed}`,
+    ),
+    needed: amountOf(totals.funding.needed),
     cost: amountOf(totals.cost),
     spent: Number(totals.spent ?? 0),
     version: version?.number,
@@ -60,7 +69,12 @@ async function wordOf(workshop, route) {
 }
 
 /** Each figure is in a line or table row with what it is about. @param {RandomHistory} history @param {string} word */
-function assertPrinted(history, word, { projects, indicators, cost, approved_cost, spent }, has_progress) {
+function assertPrinted(
+  history,
+  word,
+  { projects, indicators, sources, cost, approved_cost, spent, needed },
+  has_progress,
+) {
   const lines = word.match(/^\|[^]*?\|$|^.+$/gm); // a cell may have line breaks
   function assertLine(about, ...values) {
     const figures = values
@@ -73,6 +87,7 @@ function assertPrinted(history, word, { projects, indicators, cost, approved_cos
     );
   }
   assertLine('Total', cost, has_progress && spent);
+  if (has_progress && Object.values(sources).some(Boolean)) assertLine('Still needed', needed);
   assertLine('Approved', approved_cost !== cost && approved_cost);
   for (const { subject, what } of history.projects)
     assertLine(what, projects[subject]?.cost, has_progress && projects[subject]?.spent);

@@ -17,6 +17,39 @@ function verdictOf(targets, reading, hasEnded) {
   return meets && reading.key.startsWith(due.date.slice(0, 4)) ? 'met' : 'outdated';
 }
 
+/** @param {Change[]} readings oldest first @param {{date: string, value: string}} target which the latest one meets */
+function targetTiming(readings, { date, value }) {
+  const meets = (one) => Number(one.value) >= Number(value),
+    last_in_time = readings.findLast(({ key }) => key <= date);
+  if (last_in_time?.key.startsWith(date.slice(0, 4)) && meets(last_in_time)) return 'on-time';
+  return readings.some((one) => one.key >= date && !meets(one)) ? 'late' : 'unconfirmed';
+}
+
+/** @param {Change[]} statuses oldest first, and the last is "done" @param {string} month @param {string[]} report_days */
+function projectTiming(statuses, month, report_days) {
+  const [year, number] = month.split('-').map(Number),
+    due = new Date(Date.UTC(year, number, 0)).toISOString().slice(0, 10),
+    unfinished = statuses.findLastIndex(({ value }) => value !== 'done'),
+    done = statuses[unfinished + 1].key;
+  if (done <= due) return 'on-time';
+  return statuses[unfinished]?.key >= due || report_days.some((day) => day >= due && day < done)
+    ? 'late'
+    : 'unconfirmed';
+}
+
+/** Spending replaces the estimate once it is final or higher. */
+function neededBy({ cost, committed, status, spent }) {
+  const is_final = status?.value === 'dropped' || (status?.value === 'done' && spent?.key >= status.since),
+    amount = Number(spent?.value ?? 0);
+  return Math.max(0, (is_final ? amount : Math.max(cost, amount)) - committed);
+}
+
+/** Each date with its value as it was typed last, oldest first. @param {Change[]} changes @param {string} day */
+const seriesOf = (changes, day) =>
+  [...new Map(changes.map((one) => [one.key, one])).values()]
+    .filter(({ key, value }) => key <= day && value)
+    .sort((a, b) => a.key.localeCompare(b.key));
+
 /** The value with the latest date, as it was typed last. @param {Change[]} changes @param {(key: string) => boolean} admits */
 function latestOf(changes, admits) {
   const by_date = new Map(changes.map((one) => [one.key, one]));
@@ -29,12 +62,18 @@ function revisionsBetween(before, after) {
   for (const subject of Object.keys({ ...before.projects, ...after.projects })) {
     const [was, is] = [before.projects[subject], after.projects[subject]];
     if (!was || !is) found.push(`${is ? 'project-added' : 'project-dropped'} ${subject}`);
-    if (was && is && was.cost !== is.cost) found.push(`cost ${subject}`);
-    if (was && is && was.by !== is.by) found.push(`deadline ${subject}`);
+    if (!was || !is) continue;
+    if (was.cost !== is.cost) found.push(`cost ${subject}`);
+    if (was.by !== is.by) found.push(`deadline ${subject}`);
+    if (was.what !== is.what) found.push(`field ${subject}`);
   }
-  for (const [subject, { targets }] of Object.entries(after.indicators))
+  for (const [subject, source] of Object.entries(after.sources))
+    if (subject in before.sources && source !== before.sources[subject]) found.push(`funding ${subject}`);
+  for (const [subject, { name, targets }] of Object.entries(after.indicators)) {
+    if (name !== before.indicators[subject].name) found.push(`field ${subject}`);
     for (const [at, { value }] of targets.entries())
       if (value !== before.indicators[subject].targets[at].value) found.push(`target ${subject}`);
+  }
   return found.sort();
 }
 
@@ -67,17 +106,33 @@ export class RegisterModel {
           ?.value;
     const latest = (subject, field) => latestOf(known(subject, field), (key) => key <= day);
     const progress = (subject, field) => (has_progress ? latest(subject, field) : undefined),
-      projects = {},
-      indicators = {};
+      wording = (subject, field) => known(subject, field).findLast(({ funding }) => !funding)?.value,
+      approved = has_progress && version ? this.version(version.number) : undefined,
+      report_days = this.reports.filter((one) => isValid(one, entry)).map(({ to }) => to),
+      [projects, indicators, sources] = [{}, {}, {}];
+    let needed = 0;
     for (const subject of this.subjectsWith('cost')) {
-      const status = latest(subject, 'status')?.value;
-      if (status === 'dropped' || !(status || value(subject, 'selected') || value(subject, 'included'))) continue;
+      const statuses = seriesOf(known(subject, 'status'), day),
+        status = statuses.at(-1)?.value,
+        is_wanted = value(subject, 'selected') || value(subject, 'included'),
+        has_begun = status && (status !== 'dropped' || latest(subject, 'spent'));
+      if (!is_wanted && !has_begun && !this.#wasPlanned(subject, version, has_progress ? Infinity : entry)) continue;
+      const amount = value(subject, 'removed') === 'on' ? undefined : value(subject, 'amount'),
+        committed = amount && value(subject, 'committed') === 'on' ? Number(amount) : 0,
+        is_active = status !== 'dropped' && !!(is_wanted || has_begun),
+        [cost, by, spent] = [Number(value(subject, 'cost')), value(subject, 'by'), progress(subject, 'spent')],
+        since = statuses[statuses.findLastIndex((one) => one.value !== status) + 1]?.key;
+      sources[subject] = amount && `${amount} ${committed}`;
+      needed += neededBy({ cost, committed, spent, status: { value: is_active ? status : 'dropped', since } });
+      if (!is_active) continue;
       projects[subject] = {
-        cost: Number(value(subject, 'cost')),
-        by: value(subject, 'by'),
+        ...{ what: wording(subject, 'what'), cost, by, committed },
         status: progress(subject, 'status')?.value ?? 'not-started',
-        spent: Number(progress(subject, 'spent')?.value ?? 0),
-        committed: value(subject, 'committed') === 'on' ? Number(value(subject, 'amount')) : 0,
+        spent: Number(spent?.value ?? 0),
+        timing:
+          has_progress &&
+          status === 'done' &&
+          projectTiming(statuses, approved?.projects[subject]?.by ?? by, report_days),
       };
     }
     for (const subject of this.subjectsWith('target')) {
@@ -85,22 +140,39 @@ export class RegisterModel {
           date: value(subject, 'target_date', id),
           value: value(subject, 'target', id),
         })),
-        reading = progress(subject, 'reading');
+        reading = progress(subject, 'reading'),
+        hasEnded = (date) => (is_live ? date < day : date <= day),
+        verdict = has_progress && verdictOf(targets, reading, hasEnded);
       indicators[subject] = {
-        targets,
-        reading: reading?.value,
-        verdict: has_progress && verdictOf(targets, reading, (date) => (is_live ? date < day : date <= day)),
+        ...{ name: wording(subject, 'name'), targets, reading: reading?.value, verdict },
+        timing:
+          verdict === 'met' &&
+          targetTiming(
+            seriesOf(known(subject, 'reading'), day),
+            targets.findLast(({ date }) => hasEnded(date)),
+          ),
       };
     }
     const cost = sum(Object.values(projects).map((one) => one.cost)),
       spent = sum(this.subjectsWith('spent').map((subject) => progress(subject, 'spent')?.value));
-    return { projects, indicators, cost, spent, version: version?.number };
+    return { projects, indicators, sources, cost, spent, needed, version: version?.number };
+  }
+
+  /** A project of an approved version stays in the list, as dropped. A version follows the one before its own entry. */
+  #wasPlanned(subject, version, before_entry) {
+    const earlier =
+      version?.entry >= before_entry ? this.versions.findLast((one) => isValid(one, before_entry - 1)) : version;
+    return !!earlier && subject in this.version(earlier.number).sources;
   }
 
   /** @param {number} number */
   version(number) {
-    const { entry } = this.versions[number - 1];
-    return { ...this.#figures({ day: '9999', entry, has_progress: false }), version: number };
+    const version = this.versions[number - 1];
+    version.figures ??= {
+      ...this.#figures({ day: '9999', entry: version.entry, has_progress: false }),
+      version: number,
+    };
+    return version.figures;
   }
 
   /** The active projects, indicators, totals and revisions. @param {string} day @param {number} [entry] */

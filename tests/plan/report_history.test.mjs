@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
+import { assertRecountAgrees } from '../support/piles.mjs';
 import { runAsync } from '../support/program.mjs';
 import { frontOf, textOf, wordOf } from './documents.mjs';
 import { eventfulDay } from './eventful_day.mjs';
@@ -78,6 +79,19 @@ test('an edit shows the language that changed, and a corrected translation is ca
   assert.deepEqual(signed.match(/Edited after[^.]*\./gu), english.match(/Edited after.*/gu));
   assert.match(english, /Translation corrected after voting began: “Le b” is now “La b”\./u);
   assert.match(textOf(await day.file('report.html?lang=fr')), /«\sA\s» remplacé par «\sZ\s»/u);
+});
+
+test('rewording a translation that no voter saw leaves no notice', async (t) => {
+  const day = await open(t),
+    retitle = (fr) => day.desk.act('amend', { item: 'v', text: { en: 'Sample vote', fr } }),
+    notices = async () => textOf(await day.file('report.html?lang=en')).match(/Translation corrected.*/gu) ?? [];
+  await day.holds('v', choices('aab'));
+  for (const title of ['Premier essai', 'Vote fictif']) await retitle(title);
+  assert.deepEqual(await notices(), []);
+  await day.holds('v', choices('aabb'));
+  await retitle('Autre question');
+  assert.match((await notices()).join(), /^[^,]*“Vote fictif” is now “Autre question”[^,]*$/u);
+  await assertRecountAgrees(day.running);
 });
 
 test('rounds, annulments and tie-breaks are each told with the result before them', async (t) => {

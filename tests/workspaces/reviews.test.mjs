@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { wordText } from '../documents/office_text.mjs';
 import { changesOf, projectsOf, readRegister, record, validatorOf } from '../plan/register.mjs';
 import { agendaOf, poll } from '../support/agenda.mjs';
 import { Facilitator } from '../support/client.mjs';
@@ -137,4 +138,29 @@ test('a decision must be the review’s current one, and its caller must manage 
     assert.equal((await decide(decisions[3], {}, using(ready, link)))[0], 403);
   assert.deepEqual((await readRegister(plan)).decisions, []);
   assert.equal((await decide(decisions[3], {}, ready))[0], 200);
+});
+
+test('withdrawing a decision undoes it, and a later name does not rewrite what was voted on', async (t) => {
+  const { plan, decide, decisions } = await reviewedPlan(t),
+    changes = async () => (await readRegister(plan)).revisions.map(({ is, number }) => `${is} ${number}`),
+    report = async () => wordText(Buffer.from(await (await call(plan, 'progress.docx?lang=en')).arrayBuffer())),
+    accepted = [decisions[1], decisions[3], decisions[5]];
+  for (const one of accepted) await decide(one);
+  const effects = await changes();
+  assert.deepEqual(effects, ['project-dropped 1.2', 'project-added 2.1', 'project-added 2.3']);
+  await record(plan, { changes: changesOf({ subject: decisions[3].subject }, { what: 'Something smaller' }) });
+  assert.match(await report(), /\| 2\.1 \| Project 2-1 \| Add it to the plan/);
+  assert.deepEqual(await changes(), [...effects.slice(0, 2), 'field 2.1', effects[2]]);
+
+  const recorded = (await readRegister(plan)).decisions;
+  await record(plan, { issue: { number: 1, from: inDays(-10), to: recorded[0].decision.date } });
+  for (const { entry } of recorded) await record(plan, { withdraw: { decision: entry }, reason: 'It was annulled' });
+  assert.deepEqual(await changes(), []);
+  assert.equal(projectsOf(await readRegister(plan))[1].status, 'in-progress');
+  assert.equal((await report()).match(/Decision withdrawn \/ It was annulled/g).length, 3);
+  assert.doesNotMatch(await report(), /Decision accepted|did not follow/);
+  assert.ok((await readRegister(plan, 'report=1')).decisions.every(({ withdrawn }) => !withdrawn));
+
+  await decide(accepted[0]);
+  assert.deepEqual(await changes(), effects.slice(0, 1), 'it can be accepted again');
 });
