@@ -158,6 +158,12 @@ inEachEngine(
       await addsItem(desk, 'swot');
       await desk.page.type('[data-field="title"]', 'Where we stand');
       await desk.click('[data-act="add-row-weaknesses"]');
+      await desk.page.type('[data-field="weaknesses"]', 'What do we lack?');
+      for (const name of ['prompts', 'prompt-w1']) await desk.click(`[data-act="${name}"]`);
+      await desk.sees('the prompt is a placeholder', () => {
+        const { value, placeholder } = document.querySelector('[data-field="weaknesses"]');
+        return value === '' && placeholder === 'What do we lack?';
+      });
       await desk.page.type('[data-field="weaknesses"]', 'No tests');
       await saves(desk);
       const id = await addsVote(desk, { list: 'Which?\nFair\nLab' });

@@ -16,7 +16,6 @@ import { withWordLanguages } from '../editor/word_languages.js';
 import { currencyNamedIn } from '../../shared/figure_unit.js';
 import { wireCost } from '../paste/costs.js';
 import { markOutdated, withoutDeleted } from '../translations/outdated.js';
-import { withoutReplacedPrompts } from './swot_prompts.js';
 import { tidy, withText } from './texts.js';
 
 /** @typedef {Record<string, any>} Definition an item as an agenda file has it */
@@ -116,7 +115,8 @@ export const withValue = (draft, changes) => ({
     ...draft.value,
     ...optionsForTitle(draft, changes),
     ...changes,
-    ...(changes.lines && withoutReplacedPrompts(draft.value.lines, changes.lines)),
+    // The role says that every line without `prompt` is a finding.
+    ...(changes.lines && { role: 'swot' }),
   },
 });
 

@@ -17,7 +17,7 @@ export function PromptFields({ draft }) {
   function mark(id, prompt) {
     const marked = quadrants.map(([name, lines]) => [
       name,
-      lines.map((one) => (one.id === id ? { ...one, prompt } : one)),
+      lines.map((one) => (one.id === id ? { ...one, prompt: prompt || undefined } : one)),
     ]);
     set({ lines: Object.fromEntries(marked) });
   }

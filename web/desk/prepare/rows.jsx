@@ -14,6 +14,7 @@ import { linesIn } from '../paste/cells.js';
 import { ListChoices } from '../paste/list/list_preview.jsx';
 import { kindOfDraft, withValue } from './item_draft.js';
 import { isTranslating, newRows, optionPrefix, pasteOptions, pasteTranslations } from './paste_options.js';
+import { isPlaceholder, typedInto } from './swot_prompts.js';
 import { textAttributes, useDraft } from './text_field.jsx';
 import { ownText, tidy, withText } from './texts.js';
 import { TranslationNote, notesOf } from './translation_note.jsx';
@@ -150,11 +151,11 @@ export function Rows({ draft, list, label }) {
       return withValue(now, is_options ? { options: copy } : { lines: { ...now.value.lines, [list]: copy } });
     }, field);
   const focusOn = (/** @type {number} */ at, part = 'textarea') => (focus.current = `li:nth-child(${at + 1}) ${part}`);
-  /** @param {number} at @param {string[]} [texts] */
-  function insert(at, texts = ['']) {
+  /** @param {number} at @param {string[]} [texts] @param {number} [replaced] how many rows make way for them */
+  function insert(at, texts = [''], replaced = 0) {
     focusOn(at + texts.length - 1);
     editRows((all, now) =>
-      all.splice(at, 0, ...newRows(now, all, is_options ? optionPrefix(now.method) : list[0], texts)),
+      all.splice(at, replaced, ...newRows(now, all, is_options ? optionPrefix(now.method) : list[0], texts)),
     );
   }
   /** @param {number} at */
@@ -175,7 +176,8 @@ export function Rows({ draft, list, label }) {
 
   /** @param {Definition} row @param {number} at */
   function renderRow(row, at) {
-    const name = t(is_options ? 'option_number' : 'line_number', { number: at + 1 });
+    const name = t(is_options ? 'option_number' : 'line_number', { number: at + 1 }),
+      is_placeholder = isPlaceholder(draft, row);
     /** @param {Definition} changes @param {string} [field] */
     const change = (changes, field) =>
       editRows(
@@ -200,7 +202,8 @@ export function Rows({ draft, list, label }) {
     /** @param {ClipboardEvent} event */
     function onPaste(event) {
       const text = pastedList(event);
-      if (text && isTranslating(draft, row)) edit((now) => pasteTranslations(now, list, at, text));
+      if (text && is_placeholder) insert(at, linesIn(text), 1);
+      else if (text && isTranslating(draft, row)) edit((now) => pasteTranslations(now, list, at, text));
       else if (text && is_options) edit((now) => pasteOptions(now, { text, at: at + 1, before: now.value }));
       else if (text) insert(tidy(row.text) ? at + 1 : at, linesIn(text));
     }
@@ -223,10 +226,9 @@ export function Rows({ draft, list, label }) {
             aria-label={is_options ? name : `${label}: ${name}`}
             data-field={list}
             {...textAttributes(draft, row.text, name)}
+            {...(is_placeholder && { value: '' })}
             {...{ onKeyDown, onPaste }}
-            onInput={({ currentTarget }) =>
-              change({ text: withText(row.text, currentTarget.value, draft.languages) }, 'text')
-            }
+            onInput={({ currentTarget }) => change(typedInto(draft, row, currentTarget.value), 'text')}
           />
           {is_options && (
             <button

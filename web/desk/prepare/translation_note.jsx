@@ -6,6 +6,7 @@ import { useDesk } from '../components/context.js';
 import { changesMeaning } from '../editor/ids.js';
 import { outdatedOf, textsOf, withConfirmed, withNewOriginal, wordingsOf } from '../translations/outdated.js';
 import { build, settled } from './item_draft.js';
+import { replacesPrompt } from './swot_prompts.js';
 
 /** @typedef {import('./item_draft.js').Draft} Draft */
 /** @typedef {{outdated: Record<string, string>} | {original: string, words: string}} Note */
@@ -23,6 +24,7 @@ export function notesOf(draft) {
   /** @type {Map<string, Note>} */
   const notes = new Map();
   for (const located of textsOf(what)) {
+    if (replacesPrompt(draft, located.holder)) continue;
     const { path, text } = located,
       outdated = Object.entries(outdatedOf(what, located)).filter(([other]) => all.includes(other));
     const { text: old = {}, original = lang } = earlier.get(path) ?? {},

@@ -6,6 +6,7 @@ import { mergeEdit } from '../../desk/editor/merge_edit.js';
 import { dependentsOf } from '../../desk/prepare/commands.js';
 import { build, createDraft, inLanguage, rulesOf, withValue } from '../../desk/prepare/item_draft.js';
 import { pasteOptions, withMethod } from '../../desk/prepare/paste_options.js';
+import { isPlaceholder, typedInto } from '../../desk/prepare/swot_prompts.js';
 import { ownText, withText } from '../../desk/prepare/texts.js';
 
 const writing = (lang, near) => ({ lang, near, all: ['ar', 'en'] });
@@ -32,6 +33,25 @@ test('a rewording outdates the translation, and typing the new translation does 
   );
   const { what } = build(typed(typed(inLanguage(reworded, writing('en')), 'N'), 'New'));
   assert.deepEqual([what.title, what.outdated], [{ ar: 'جديد', en: 'New' }, undefined]);
+});
+
+test('a SWOT prompt is a placeholder: a finding replaces it in every language, and an empty field brings it back', () => {
+  const lineOf = (draft) => build(draft).what.lines.threats[0];
+  function typedOver(draft, text) {
+    const [line] = draft.value.lines.threats;
+    return withValue(draft, { lines: { threats: [{ ...line, ...typedInto(draft, line, text) }] } });
+  }
+  const boardOf = (line, lang) =>
+      draftOf({ id: 'b', kind: 'swot', title: 'لوحة', lines: { threats: [line] } }, { languages: writing(lang) }),
+    prompt = { id: 't', prompt: true, text: { ar: 'ما الذي يضرنا؟', en: 'What harms us?' } };
+  assert.equal(isPlaceholder(boardOf(prompt, 'ar'), prompt), true);
+  const answered = typedOver(typedOver(boardOf(prompt, 'ar'), 'ا'), 'الاستيراد'),
+    { role, outdated } = build(answered).what;
+  assert.deepEqual([lineOf(answered), role, outdated], [{ id: 't', text: 'الاستيراد' }, 'swot', undefined]);
+  assert.deepEqual(lineOf(typedOver(answered, '')), prompt);
+
+  const untranslated = boardOf({ ...prompt, text: { ar: prompt.text.ar } }, 'en');
+  assert.deepEqual(lineOf(typedOver(typedOver(untranslated, 'W'), prompt.text.en)), prompt, 'it can be translated');
 });
 
 test('the labels of a scale are edited in one language, translated in another, and removed by emptying them', () => {

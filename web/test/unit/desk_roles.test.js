@@ -3,7 +3,6 @@ import { test } from 'node:test';
 
 import { purposeAfterChange } from '../../desk/editor/purpose.js';
 import { fittingRole, followUpRole } from '../../desk/editor/role.js';
-import { withoutReplacedPrompts } from '../../desk/prepare/swot_prompts.js';
 import { titleCorrections, voteThatSelected } from '../../desk/projects/selection.js';
 
 test('a chosen role stays while it fits, and the usual one follows the method', () => {
@@ -25,13 +24,6 @@ test('a vote on the outcome of another gets its role from that one', () => {
   assert.equal(followUpRole({ assumed_role: 'projects' }, 'pb_mes', 'selection'), 'funding');
   assert.equal(followUpRole({ role: 'election' }, 'plurality', 'selection'), 'election');
   assert.equal(followUpRole({ role: 'priorities' }, 'sheets', 'poll'), undefined);
-});
-
-test('typing over a prompt makes it a finding, and translating it does not', () => {
-  const board = (text) => ({ threats: [{ id: 't', text, prompt: true }] }),
-    isPromptAs = (text) => withoutReplacedPrompts(board({ en: 'What harms us?' }), board(text)).lines.threats[0].prompt;
-  assert.equal(isPromptAs({ en: 'What harms us?', ar: 'ما الذي يضرنا؟' }), true);
-  assert.equal(isPromptAs({ en: 'Will the grant end?' }), undefined);
 });
 
 test('a project counts as selected if a vote on projects adopted it, also through another vote', () => {
