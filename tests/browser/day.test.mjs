@@ -130,7 +130,7 @@ inEachEngine(
       await showsPoster('شراء جهاز فحص');
       await showsPoster('دورات مسائية');
       for (const table of tables.slice(2)) await showsPoster(`مشروع الطاولة ${table}`);
-      await asksWhat();
+      await desk.seesTextIn('.button-act[data-act="carry-take"]', '6');
       await goesOn({ item: 'first' });
       await goesOn({ status: 'open' });
       const [machine] = await optionsOn(desk);

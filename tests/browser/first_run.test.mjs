@@ -27,7 +27,8 @@ async function approvesOneQuestion(desk, stage) {
 /** Leads the Cluster strategy day to its plan with the Space key; `answer` is called on the Q&A slide and while each vote is open. */
 async function leadClusterDay(desk, stage, answer) {
   const { goesOn, closes, reveals, asksWhat } = byKeys(desk, stage);
-  const isAsking = () => desk.page.eval(() => !!document.querySelector('.next-ballot'));
+  const isAsking = () => desk.page.eval(() => !!document.querySelector('.next-ballot')),
+    isReady = () => desk.page.eval(() => !!document.querySelector('[data-act="carry-take"]'));
   for (const item of ['welcome', 'swot', 'questions']) await goesOn({ item });
   await answer('questions');
   await goesOn({ item: 'room-swot' });
@@ -36,24 +37,23 @@ async function leadClusterDay(desk, stage, answer) {
   await closes();
   await reveals();
   await stage.sees('the SWOT has cards', () => !!document.querySelector('[data-category] .card'));
-  await desk.presses('forward');
-  await stage.shows({ item: 'ideas' });
   for (const item of ['ideas', 'priorities', 'tables', 'first', 'helpers']) {
-    if (item !== 'ideas') await goesOn({ item });
+    await goesOn({ item });
     await goesOn({ status: 'open' });
     await answer(item);
     await closes();
     await reveals();
     if (item === 'helpers') break;
-    // The projects are shown one by one first.
+    // The projects are shown one by one first. Then they go on without a form, as do the selected ones.
     const poster = () => stage.page.eval(() => document.querySelector('.poster')?.textContent);
-    while (item === 'tables' && !(await isAsking())) {
+    while (item === 'tables' && !(await isReady())) {
       const before = await poster();
       await desk.keyUntil(
         { key: ' ', code: 'Space', stays: true },
-        async () => (await isAsking()) || (await poster()) !== before,
+        async () => (await isReady()) || (await poster()) !== before,
       );
     }
+    if (item === 'tables' || item === 'first') continue;
     if (!(await isAsking())) await asksWhat();
     if (await desk.page.eval(() => document.querySelector('[data-act="carry-all"]')?.checkVisibility()))
       await desk.click('[data-act="carry-all"]');

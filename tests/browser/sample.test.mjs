@@ -16,7 +16,7 @@ inEachEngine('the sample workshop', (place) => {
     ['en', false],
     ['ar', true],
   ])
-    test(`reaches its plan within 29 presses of Space, sorting ${merges ? 'partly by hand' : 'by Space'} (${lang})`, async (t) => {
+    test(`reaches its plan within 27 presses of Space, sorting ${merges ? 'partly by hand' : 'by Space'} (${lang})`, async (t) => {
       const running = await server(t, null),
         context = await place.context(t),
         desk = await openStartPage(context, running, lang);
@@ -30,7 +30,7 @@ inEachEngine('the sample workshop', (place) => {
         if (act !== 'merging' || !merges) return;
         await desk.makesTopic([TOPICS[0].wordings[0][1][lang]]);
       });
-      assert.ok(presses <= 29, `${presses} presses`);
+      assert.ok(presses <= 27, `${presses} presses`);
       const held = (await facilitator(t, running)).welcome.workshop.items;
       const { items } = JSON.parse(await running.read('agenda.json?as=repeat'));
       assert.equal(items.find(({ id }) => id === 'sample-priorities').options.length, 10);

@@ -200,7 +200,7 @@ async function strategyDay(setting) {
     }
     if (step === 'close sample-groups') await camera.save('group-work', desk);
     if (step === 'next sample-priorities') await camera.save('priorities', stage);
-    if (next === 'carry-topics' || ['next sample-priorities', 'carry sample-groups'].includes(step))
+    if (next === 'carry-topics' || ['next sample-priorities', 'carry-take sample-groups'].includes(step))
       steps.push(await photograph(stage));
   });
   await camera.saveTogether('ideas-to-plan', [...steps, await photograph(stage)], {

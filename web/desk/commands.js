@@ -231,8 +231,8 @@ export function createCommands(desk, dialogs) {
     if (next.do === 'plan') plan();
     const target = state.items[next.item];
     if (next.do === 'merge') merge(target, currentRound(target));
-    if (next.do === 'carry') carrying.carry(target, false);
-    if (next.is_ready) carrying.takeCarry();
+    if (next.is_ready) carrying.carryAtOnce(target);
+    else if (next.do === 'carry') carrying.carry(target, false);
     if (next.do === 'update') carrying.review(target);
     if (next.do === 'open') open(target);
     if (next.do === 'repeat') repeat(target);

@@ -2,6 +2,7 @@
 
 import { randomId } from '../../shared/random_id.js';
 import { createBegun } from '../editor/begun.js';
+import { isEqual } from '../editor/merge_edit.js';
 import { passedKey } from '../present/next_step.js';
 import { outcomeKey } from '../state/ui.js';
 import { isSurvey } from '../survey/survey.js';
@@ -171,5 +172,12 @@ export function createCarrying(desk, dialogs, { show, open }) {
     if (taker.options?.length) await show(taker);
   }
 
-  return { carry, review, sayCarry, passCarry, beginRunoff, keepAsItIs, takeCarry };
+  /** Skips the form, unless it has choices from an earlier visit that the facilitator must see. @param {Item} item */
+  function carryAtOnce(item) {
+    const is_untouched = isEqual(begunCarry(item).draft, beginCarry(desk.state, item));
+    carry(item, false);
+    if (is_untouched) void takeCarry();
+  }
+
+  return { carry, carryAtOnce, review, sayCarry, passCarry, beginRunoff, keepAsItIs, takeCarry };
 }

@@ -8,7 +8,7 @@ import { currentRound, describeRound } from '../../shared/current_round.js';
 import { isWithheld } from '../../shared/result_status.js';
 import { isSealed } from '../../shared/secrecy.js';
 import { tallyOf } from '../../shared/store.js';
-import { TIE_BREAK_ONLY, ballotOf, ballotsFor, changesIn, isCut, needsCosts } from '../ideas/carry.js';
+import { TIE_BREAK_ONLY, ballotOf, ballotsFor, beginCarry, changesIn, isCut, needsCosts } from '../ideas/carry.js';
 import { isCarryPending } from '../ideas/carry_commands.js';
 import { canRepeat, reopensForNewGroup, updateMethod } from '../ideas/item_update.js';
 import { outcomesOf } from '../ideas/outcomes.js';
@@ -46,7 +46,7 @@ export function primary(desk, item) {
   const appearance = appearanceOf(desk, item, next),
     count = item?.questions ? (state.questions?.pending ?? 0) : 0;
   if (count > 0) appearance.detail ??= desk.i18n.t('qa_awaiting_approval', { count });
-  return { id: 'primary', cap: 'Space', tone: 'act', icon: 'next', busy, run, ...appearance };
+  return { id: 'primary', cap: 'Space', tone: 'act', icon: 'next', busy, ...appearance, run };
 }
 
 /** @param {Desk} desk @param {Item | null} item @param {import('../state/steps.js').Step} next @returns {Omit<ButtonProps, 'run'>} */
@@ -71,6 +71,7 @@ function appearanceOf(desk, item, next) {
   }
   if (next.do === 'carry' && tiedIn(state, target).length > 0)
     return { act: 'carry', label: t('act_settle_tie'), detail: i18n.pick(target.title).text };
+  if (next.is_ready && target.form?.ballot !== 'texts') return taking(desk, beginCarry(state, target));
   if (next.is_ready)
     return {
       act: 'carry-topics',
@@ -237,7 +238,7 @@ export function others(desk, item) {
   if (next !== 'carry' && !item.runoff_of && outcomesOf(state, item, currentRound(item)).outcomes.length > 1)
     row.splice(tiedIn(state, item).length > 0 ? 0 : row.length, 0, {
       act: 'carry',
-      label: carryLabel(desk, item),
+      label: next === 'carry-take' ? i18n.t('carry_title') : carryLabel(desk, item),
       icon: 'vote',
       run: () => commands.carry(item),
     });

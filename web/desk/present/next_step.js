@@ -8,7 +8,7 @@ import { isCards } from '../../shared/stacks.js';
 import { itemsInOrder, openVotes } from '../../shared/store.js';
 import { isToCarry } from '../ideas/carry.js';
 import { updateMethod } from '../ideas/item_update.js';
-import { mergesNext, topicsStep } from '../ideas/merge_step.js';
+import { mergesNext, outcomeStep, topicsStep } from '../ideas/merge_step.js';
 import { dueRunoff, hasItsTie, isRunoffDue, tiedIn } from '../ideas/runoff.js';
 import { awaitsSource, changesOf, dependantsOf, pendingSource, sourceOf } from '../ideas/source_changes.js';
 import { trackableItem } from '../projects/progress.js';
@@ -82,9 +82,10 @@ export function upcomingStep(state, ui, item) {
   if (!is_brief && !day.isDetour(item) && mergesNext(state, ui)(item)) return { do: 'merge', item: item.id };
   const seen = is_brief && !stage.option ? { ...ui.seen, posters: [] } : ui.seen;
   const follow_up = day.followUp(item),
-    // The ballot will list the topics, so the room need not page through them first.
-    topics = follow_up?.do === 'carry' ? topicsStep(state, item) : null;
-  return topics ?? turned(stage, seen, 1) ?? follow_up ?? day.leave(item);
+    turn = turned(stage, seen, 1);
+  if (follow_up?.do !== 'carry') return turn ?? follow_up ?? day.leave(item);
+  // The ballot will list the topics, so the room need not page through them first.
+  return topicsStep(state, item) ?? turn ?? outcomeStep(state, item) ?? follow_up;
 }
 
 /** @param {State} state @param {import('../ideas/carry.js').Carry} carry */

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { ballotOf, ballotsFor, beginCarry, isToCarry, reworded, rowsOf, tieBreakOf } from '../../desk/ideas/carry.js';
+import { createCarrying } from '../../desk/ideas/carry_commands.js';
 import { runoffTitle } from '../../desk/ideas/runoff.js';
 import { changesOf, keepCommand } from '../../desk/ideas/source_changes.js';
 import { upcomingStep } from '../../desk/present/next_step.js';
@@ -375,6 +376,41 @@ test('merging is the next step once, for revealed cards that are neither merged 
   assert.equal(merges(ideas(three), { ui: { merge_offered: ['ideas/1'] } }), false);
   const next = { ...priorities, options: [{ id: 'a', text: 'A lab', from: from('ideas', 'lab') }] };
   assert.equal(merges(ideas(three), { next }), false);
+  assert.equal(merges(ideas(three), { item: { role: 'swot' }, next: vote('other', 'words') }), false);
+  assert.equal(merges(ideas(three), { item: { role: 'swot' } }), true, 'a vote needs its topics');
+});
+
+test('winners on the projector go to the waiting vote without a form, unless there is a choice to make', () => {
+  const options = ['a', 'b', 'c'].map((id) => ({ id, text: id })),
+    adopted = { is: 'adopted', options: ['a', 'b'] },
+    helpers = vote('helpers', 'approval', { carries: 'first' });
+  function stepAfter({ decision = adopted, next = helpers, texts = options, stage = {} }) {
+    const source = closed(vote('first', 'approval', { options: texts, revealed: true }), { decision, ranking: [] }),
+      state = { ...stateOf(source, next), stage: { view: 'item', item: 'first', ...stage } },
+      step = upcomingStep(state, firstUi({ get: () => undefined }), state.items.first);
+    return step.is_ready ? 'at once' : step.do;
+  }
+  assert.equal(stepAfter({}), 'at once');
+  assert.equal(stepAfter({ stage: { view: 'join' } }), 'show');
+  assert.equal(stepAfter({ decision: { is: 'tied', options: ['a'], open: ['b', 'c'], places: 1 } }), 'carry');
+  assert.equal(stepAfter({ next: vote('tables', 'sheets', { carries: 'first' }) }), 'carry');
+  assert.equal(stepAfter({ texts: options.map(({ id }) => ({ id, text: 'Training' })) }), 'carry');
+});
+
+test('choices from an earlier visit to the form are shown, and not carried at once', () => {
+  const commands = [],
+    desk = {
+      ...{ state: stateOf(ideas({ export: 3, lab: 2, fair: 1 }), priorities), ui: {}, i18n: { pick } },
+      pending: () => false,
+      change: (part) => Object.assign(desk.ui, part),
+      perform: async (command) => ({ done: !commands.push(command.do) }),
+    },
+    { carryAtOnce, sayCarry } = createCarrying(desk, {}, {});
+  carryAtOnce(desk.state.items.ideas);
+  assert.deepEqual(commands, ['replace']);
+  sayCarry({ marks: { fair: { ticked: false } } });
+  carryAtOnce(desk.state.items.ideas);
+  assert.deepEqual([commands, desk.ui.carry.marks], [['replace'], { fair: { ticked: false } }]);
 });
 
 test('a result that is still on its way is not passed over', () => {
