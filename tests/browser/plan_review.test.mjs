@@ -9,7 +9,7 @@ import { holdVote, inDays } from '../workspaces/programme.mjs';
 import { violationsWherePossible } from './room/axe.mjs';
 import { approves, opensPlan, opensSection, seesCount } from './room/plan_steps.mjs';
 import { savedAgenda } from './room/presenting.mjs';
-import { arrivesInConsole, openStartPage, pressesOnRow } from './room/start_page.mjs';
+import { arrivesInConsole, backToStart, openStartPage, pressesOnRow } from './room/start_page.mjs';
 import { facilitator, inEachEngine } from './room/suite.mjs';
 
 const act = (name) => `[data-act="${name}"]`;
@@ -78,5 +78,9 @@ inEachEngine('a review', (place) => {
       second.items.slice(-2).map(({ method }) => method),
       ['sheets', 'approval'],
     );
+
+    await backToStart(desk, running);
+    await desk.sees('the reviews are listed', () => document.querySelectorAll('.start-workshop').length === 3);
+    await seesCount(desk, act('compare'), 0);
   });
 });

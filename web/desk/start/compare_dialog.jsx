@@ -4,7 +4,7 @@ import { useState } from 'preact/hooks';
 import { inDigits } from '../../shared/numbers.js';
 import { ConfirmDialog, showDialog } from '../components/dialog.jsx';
 import { Checkbox } from '../components/fields.jsx';
-import { UserText } from '../components/text.jsx';
+import { Note, UserText } from '../components/text.jsx';
 
 export const COMPARED = { least: 2, most: 10 };
 const READY_WITHIN_MS = 60_000;
@@ -61,6 +61,7 @@ function CompareDialog({ page: { t, i18n, api }, workshops }) {
   return (
     <ConfirmDialog name="compare" title={t('compare_workshops')} label={t('compare_open')} run={run}>
       <p>{t('compare_about', COMPARED)}</p>
+      <Note text={t('compare_joint_report')} />
       <div class="field">
         {workshops.map(({ title, code, created, held }) => (
           <Checkbox

@@ -22,7 +22,7 @@ function goToForm() {
 
 /** @param {StartPage} page @param {Listed[]} workshops @returns {ButtonProps | false} */
 export function compareButton(page, workshops) {
-  const comparable = workshops.filter((one) => !one.rehearsal_of);
+  const comparable = workshops.filter((one) => !one.rehearsal_of && !one.review_of);
   return (
     page.state.role !== 'viewer' &&
     comparable.length >= COMPARED.least && {
