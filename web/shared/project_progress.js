@@ -6,13 +6,13 @@
 export const localDay = (ms) => new Date(ms - new Date(ms).getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
 
 /**
- * @param {Pick<PlanProject, 'status'|'by'|'void'>} project
- * @param {number} now milliseconds
- * @returns {boolean} whether its month or day has passed although it is neither done nor dropped
+ * The server gives the first day on which a project is delayed, so that an open page changes at midnight.
+ * @param {Pick<PlanProject, 'overdue_from' | 'start_overdue_from'>} project @param {string} today
+ * @returns {'overdue' | 'start-overdue' | undefined} the graver delay
  */
-export function isOverdue({ status, by, void: annulled }, now) {
-  if (!by || annulled || status === 'done' || status === 'dropped') return false;
-  return by < localDay(now).slice(0, by.length);
+export function delayOf({ overdue_from, start_overdue_from }, today) {
+  if (overdue_from && overdue_from <= today) return 'overdue';
+  return start_overdue_from && start_overdue_from <= today ? 'start-overdue' : undefined;
 }
 
 /**

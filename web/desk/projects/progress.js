@@ -1,5 +1,6 @@
 // The progress that is recorded for the plan's projects after the day. Pure.
 
+import { dateText } from '../../shared/answers.js';
 import { isByTables } from '../../shared/projects.js';
 import { itemsInOrder } from '../../shared/store.js';
 
@@ -9,6 +10,14 @@ export const STATUSES = ['not-started', 'in-progress', 'done', 'dropped'];
 
 /** @param {I18n} i18n @param {string} status */
 export const statusText = (i18n, status) => i18n.t(`track_status_${status.replace('-', '_')}`);
+
+/** '' unless a project was or may have been done late. @param {I18n} i18n @param {import('../../shared/register_types.d.ts').Completion} [completion] */
+export function lateCompletionText(i18n, completion) {
+  if (!completion || completion.timing === 'on-time') return '';
+  return completion.timing === 'late'
+    ? i18n.t('track_done_late')
+    : i18n.t('track_done_by', { date: dateText(i18n, completion.by) });
+}
 
 /** Whether any project of this group work has progress. @param {State} state @param {Item} item */
 export const hasProgress = (state, { id, rounds = [] }) =>

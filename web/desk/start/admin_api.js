@@ -164,8 +164,8 @@ export function createAdminApi(i18n, admin_key) {
     /** @param {string} code @returns {Promise<import('./viewer_results.jsx').Revealed>} */
     revealed: (code) => read(`/workshops/${code}/revealed`),
     projects: {
-      /** @param {string} [code] of one workshop @returns {Promise<import('../tracking/project_rows.js').ProjectList[]>} */
-      list: async (code) => (await read(code ? `/workshops/${code}/projects` : '/projects')).workshops,
+      /** @param {string} [code] of one workshop @returns {Promise<import('../tracking/project_rows.js').ProjectLists>} */
+      list: (code) => read(code ? `/workshops/${code}/projects` : '/projects'),
       /** @param {string} workspace "" for all */
       downloadReport: async (workspace) => saveAnswer(await call(admin_key, `/projects.docx${queryOf({ workspace })}`)),
     },

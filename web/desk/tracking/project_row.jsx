@@ -5,7 +5,7 @@ import { isAddedByOrganisers, isFromReview, latestNews, revisedValues } from '..
 import { Button } from '../components/button.jsx';
 import { useI18n } from '../components/context.js';
 import { Chip, UserText } from '../components/text.jsx';
-import { statusText } from '../projects/progress.js';
+import { lateCompletionText, statusText } from '../projects/progress.js';
 import { nameOfWorkspaceId } from '../workspaces/names.js';
 import { textOf, titleOf } from './project_rows.js';
 import { Timeline } from './timeline.jsx';
@@ -17,7 +17,7 @@ import { Timeline } from './timeline.jsx';
 export function ProjectRow({ row, origin, update }) {
   const i18n = useI18n(),
     { t, lang } = i18n,
-    { project, workshop, is_overdue, is_followed } = row;
+    { project, workshop, delay, is_followed } = row;
   const news = latestNews(project, lang),
     approved_by = revisedValues(project).by,
     is_added = isAddedByOrganisers(project),
@@ -48,14 +48,21 @@ export function ProjectRow({ row, origin, update }) {
         </td>
         <td data-label={t('projects_deadline')} data-part="deadline">
           <span>{project.by ? dateText(i18n, project.by) : '—'}</span>
-          {is_overdue && <Chip data-progress="overdue" text={t('track_overdue')} />}
+          {delay === 'overdue' && <Chip data-progress="overdue" text={t('track_overdue')} />}
           {approved_by !== undefined && <Approved value={approved_by && dateText(i18n, approved_by)} />}
           {!project.approved && project.adopted_by && (
             <span class="small soft">{t('projects_moved_from', { date: dateText(i18n, project.adopted_by) })}</span>
           )}
         </td>
         <td data-label={t('track_state')}>
-          {is_followed && <Chip data-progress={project.status} text={statusText(i18n, project.status)} />}
+          {is_followed && (
+            <Chip
+              data-progress={project.status}
+              data-timing={project.completion?.timing}
+              text={lateCompletionText(i18n, project.completion) || statusText(i18n, project.status)}
+            />
+          )}
+          {delay === 'start-overdue' && <Chip data-progress={delay} text={t('track_start_overdue')} />}
           {!project.selected && !is_added && <Chip text={t('projects_not_selected')} />}
         </td>
         <Spending row={row} />

@@ -1,15 +1,16 @@
 // The projects of many workshops as the rows of one table: their texts, order, filters and totals. Pure.
 
-import { toNumber } from '../../shared/numbers.js';
-import { isAddedByOrganisers, isOverdue } from '../../shared/project_progress.js';
+import { rational } from '../../shared/numbers.js';
+import { delayOf, isAddedByOrganisers } from '../../shared/project_progress.js';
 import { matcherFor } from '../start/search.js';
 
 /** @typedef {import('../../shared/wire.js').PlanProject} PlanProject */
 /** @typedef {import('../../shared/wire.js').Cost} Cost */
-/** @typedef {{code: string, sample?: boolean, money?: string, current_cost?: Cost, approved_cost?: Cost, spent?: number}} Amounts */
+/** @typedef {import('../../shared/wire.js').Wire} Wire */
+/** @typedef {{code: string, money?: string, current_cost?: Cost, approved_cost?: Cost, spent?: number}} Amounts */
 /** @typedef {'what' | 'lead' | 'step' | 'objective'} TextName */
 /**
- * @typedef {Pick<PlanProject, 'item' | 'id' | 'number' | 'by' | 'adopted_by' | 'cost' | 'funding' | 'subject' | 'origin' | 'taken_up' | 'by_review' | 'changed' | 'approved'> & Partial<Record<TextName, string>> & {
+ * @typedef {Pick<PlanProject, 'item' | 'id' | 'number' | 'by' | 'adopted_by' | 'cost' | 'funding' | 'subject' | 'origin' | 'taken_up' | 'by_review' | 'changed' | 'approved' | 'overdue_from' | 'start_overdue_from' | 'completion'> & Partial<Record<TextName, string>> & {
  *   round: number,
  *   status: NonNullable<PlanProject['status']>,
  *   timeline: NonNullable<PlanProject['timeline']>,
@@ -21,9 +22,11 @@ import { matcherFor } from '../start/search.js';
  * }} Project
  */
 /** @typedef {Amounts & {title: T, workspace: string, sample: boolean, archived: boolean, held?: number, languages?: string[], unavailable?: true, projects: Project[]}} ProjectList */
-/** @typedef {{key: string, project: Project, workshop: ProjectList, is_overdue: boolean, is_followed: boolean}} Row */
+/** @typedef {{today: string, workshops: ProjectList[]}} ProjectLists `today` is the server's day */
+/** @typedef {{key: string, project: Project, workshop: ProjectList, delay: ReturnType<typeof delayOf>, is_followed: boolean}} Row */
 /** @typedef {{query: string, status: string, year: string}} Filter `status` may also be "overdue" or "not-selected" */
-/** @typedef {{money: string, spent: number, cost: Cost | null, approved: Cost | null}} Total */
+/** @typedef {{above: Wire, upto?: Wire}} CostSum */
+/** @typedef {{money: string, spent: Wire, cost: CostSum | null, approved: CostSum | null}} Total */
 
 /** An answer in the reader's language if it is translated. @param {Project} project @param {TextName} name @param {string} lang */
 export const textOf = (project, name, lang) => project.translations?.[name]?.[lang] ?? project[name] ?? '';
@@ -32,22 +35,32 @@ export const textOf = (project, name, lang) => project.translations?.[name]?.[la
 export const titleOf = (project, lang) =>
   textOf(project, 'what', lang) || textOf(project, 'step', lang) || (project.number ?? project.id);
 
+/**
+ * The workshops that the page lists, counts and exports. Invented projects are never mixed with real ones.
+ * @param {ProjectList[]} workshops @param {string} code of the chosen one, or "" for all
+ */
+export function listedWorkshops(workshops, code) {
+  if (code) return workshops.filter((one) => one.code === code);
+  const real = workshops.filter(({ sample }) => !sample);
+  return real.some(({ projects, unavailable }) => projects.length > 0 || unavailable) ? real : workshops;
+}
+
 /** @param {Row} row */
-function stageOf({ is_overdue, project: { status } }) {
-  if (is_overdue) return 0;
+function stageOf({ delay, project: { status } }) {
+  if (delay === 'overdue') return 0;
   return { 'not-started': 1, 'in-progress': 1, done: 2, dropped: 3 }[status];
 }
 
 /** A month is due on its last day, and no deadline comes after all others. @param {Row} row */
 const dueOf = ({ project: { by = '9999' } }) => by.padEnd(10, '9');
 
-/** Overdue work first, then open work, each by deadline; then what is done or dropped. @param {ProjectList[]} workshops @param {number} now @returns {Row[]} */
-export function rowsOf(workshops, now) {
+/** Overdue work first, then open work, each by deadline; then what is done or dropped. @param {ProjectList[]} workshops @param {string} today @returns {Row[]} */
+export function rowsOf(workshops, today) {
   const rows = workshops.flatMap((workshop) =>
     workshop.projects.map((project) => {
       const is_followed = project.selected || isAddedByOrganisers(project) || project.timeline.length > 0,
         key = `${workshop.code}/${project.subject}`;
-      return { key, project, workshop, is_followed, is_overdue: is_followed && isOverdue(project, now) };
+      return { key, project, workshop, is_followed, delay: is_followed ? delayOf(project, today) : undefined };
     }),
   );
   return rows
@@ -57,9 +70,9 @@ export function rowsOf(workshops, now) {
 }
 
 /** @param {Row} row @param {string} status */
-function hasStatus({ project, is_followed, is_overdue }, status) {
+function hasStatus({ project, is_followed, delay }, status) {
   if (status === 'not-selected') return !is_followed;
-  return is_followed && (status === '' || (status === 'overdue' ? is_overdue : project.status === status));
+  return is_followed && (status === '' || (status === 'overdue' ? delay === 'overdue' : project.status === status));
 }
 
 /** @param {Row} row @returns {string[]} */
@@ -81,18 +94,31 @@ export function filterRows(rows, { query, status, year }) {
 }
 
 /** For the subtotal of a filtered list. A dropped project's spending counts, and its cost does not. @param {Row} row @returns {Amounts} */
-export const amountsOf = ({ workshop: { code, sample, money }, project: { status, cost, spent } }) => ({
+export const amountsOf = ({ workshop: { code, money }, project: { status, cost, spent } }) => ({
   code,
-  sample,
   money,
   spent,
   current_cost: status === 'dropped' ? undefined : cost,
 });
 
-/** @param {(Cost | undefined)[]} costs @returns {Cost | null} */
+/** @param {bigint} a @param {bigint} b @returns {bigint} */
+const commonDivisor = (a, b) => (b === 0n ? a : commonDivisor(b, a % b));
+
+/** In lowest terms, so that equal sums are equal texts. @param {Wire[]} amounts none is negative @returns {string} */
+function exactSum(amounts) {
+  let [n, d] = [0n, 1n];
+  for (const amount of amounts.map(rational)) {
+    [n, d] = [n * amount.d + amount.n * d, d * amount.d];
+    const divisor = commonDivisor(n, d);
+    [n, d] = [n / divisor, d / divisor];
+  }
+  return d === 1n ? String(n) : `${n}/${d}`;
+}
+
+/** @param {(Cost | undefined)[]} costs @returns {CostSum | null} */
 function sumOf(costs) {
   const known = costs.flatMap((cost) => cost ?? []),
-    add = (/** @type {keyof Cost} */ bound) => known.reduce((sum, cost) => sum + toNumber(cost[bound] ?? 0), 0);
+    add = (/** @type {keyof Cost} */ bound) => exactSum(known.map((cost) => cost[bound] ?? 0));
   if (known.length === 0) return null;
   return { above: add('above'), upto: known.every(({ upto }) => upto !== undefined) ? add('upto') : undefined };
 }
@@ -101,9 +127,7 @@ function sumOf(costs) {
 export function totalsOf(parts) {
   /** @type {Map<string, Amounts[]>} */
   const by_money = new Map();
-  const has_real = parts.some(({ sample }) => !sample);
   for (const part of parts) {
-    if (part.sample && has_real) continue; // invented money is never added to real money
     if (!part.current_cost && !part.approved_cost && part.spent === undefined) continue;
     // Amounts without a currency may be in different ones.
     const key = part.money?.trim().toUpperCase() || part.code;
@@ -113,7 +137,7 @@ export function totalsOf(parts) {
   return [...by_money.values()]
     .map((same) => ({
       money: same[0].money?.trim() ?? '',
-      spent: same.reduce((sum, { spent = 0 }) => sum + toNumber(spent), 0),
+      spent: exactSum(same.map(({ spent = 0 }) => spent)),
       cost: sumOf(same.map((one) => one.current_cost)),
       approved: same.every((one) => one.approved_cost) ? sumOf(same.map((one) => one.approved_cost)) : null,
     }))

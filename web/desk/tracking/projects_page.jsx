@@ -15,7 +15,7 @@ import { ProgressPanel } from '../plan/progress_panel.jsx';
 import { STATUSES, statusText } from '../projects/progress.js';
 import { JointReportButton } from './joint_report_button.jsx';
 import { ProjectRow } from './project_row.jsx';
-import { amountsOf, filterRows, rowsOf, totalsOf } from './project_rows.js';
+import { amountsOf, filterRows, listedWorkshops, rowsOf, totalsOf } from './project_rows.js';
 import { Targets } from './targets.jsx';
 import { downloadWorkbook } from './workbook.js';
 
@@ -38,19 +38,20 @@ const PAGE_ROWS = 50;
 export function ProjectsPage({ api, only, workspaces, place, onChooseWorkshop, accessTo, onLoad }) {
   const i18n = useI18n(),
     { t } = i18n;
-  const [all, setAll] = useState(/** @type {ProjectList[] | null} */ (null));
+  const [lists, setLists] = useState(/** @type {import('./project_rows.js').ProjectLists | null} */ (null)),
+    { workshops: all, today = '' } = lists ?? {};
   const [problem, setProblem] = useState('');
   const [filter, setFilter] = useState({ query: '', status: '', year: '' });
   const [count, setCount] = useState(PAGE_ROWS);
   const reload = useCallback(async () => {
     try {
-      const workshops = await api.projects.list(only);
-      setAll(workshops);
+      const loaded = await api.projects.list(only);
+      setLists(loaded);
       setProblem('');
-      onLoad?.(workshops);
+      onLoad?.(loaded.workshops);
     } catch (error) {
       const { message, reason } = /** @type {import('../start/admin_api.js').ApiError} */ (error);
-      if (reason === 'wrong-key') setAll(null);
+      if (reason === 'wrong-key') setLists(null);
       setProblem(
         reason === 'wrong-key' && only ? i18n.t('ended_wrong_key') : reason ? message : i18n.t('projects_stale'),
       );
@@ -63,11 +64,8 @@ export function ProjectsPage({ api, only, workspaces, place, onChooseWorkshop, a
     () => (all ?? []).filter(({ workspace }) => !place.workspace || workspace === place.workspace),
     [all, place.workspace],
   );
-  const workshops = useMemo(
-    () => in_workspace.filter(({ code }) => !place.workshop || code === place.workshop),
-    [in_workspace, place.workshop],
-  );
-  const every_row = useMemo(() => rowsOf(workshops, Date.now()), [workshops]),
+  const workshops = useMemo(() => listedWorkshops(in_workspace, place.workshop), [in_workspace, place.workshop]);
+  const every_row = useMemo(() => rowsOf(workshops, today), [workshops, today]),
     rows = useMemo(() => filterRows(every_row, filter), [every_row, filter]);
   if (!all) return <ErrorText>{problem}</ErrorText>;
 
@@ -234,7 +232,7 @@ function Totals({ rows, amounts }) {
   const counts = /** @type {const} */ ([
     ['all', t('projects'), rows.length],
     ['done', statusText(i18n, 'done'), countOf(({ project }) => project.status === 'done')],
-    ['overdue', t('track_overdue'), countOf((row) => row.is_overdue)],
+    ['overdue', t('track_overdue'), countOf(({ delay }) => delay === 'overdue')],
   ]);
   return (
     <dl class="tracking-totals">

@@ -4,7 +4,7 @@ import { fileNameOf } from '../../shared/file_name.js';
 import { toNumber } from '../../shared/numbers.js';
 import { isAddedByOrganisers, isFromReview, latestNews, localDay } from '../../shared/project_progress.js';
 import { saveFile } from '../../shared/save_file.js';
-import { statusText } from '../projects/progress.js';
+import { lateCompletionText, statusText } from '../projects/progress.js';
 import { nameOfWorkspaceId } from '../workspaces/names.js';
 import { textOf, titleOf } from './project_rows.js';
 
@@ -30,7 +30,7 @@ export async function downloadWorkbook(i18n, rows, workspaces) {
     ['projects_first_deadline', 14, ({ project }) => day(project.approved?.by ?? project.adopted_by ?? project.by)],
     ['track_state', 14, ({ project, is_followed }) => text(is_followed && statusText(i18n, project.status))],
     ['projects_not_selected', 13, ({ project }) => text(!project.selected && t('projects_not_selected'))],
-    ['track_overdue', 11, ({ is_overdue }) => text(is_overdue && t('track_overdue'))],
+    ['track_overdue', 11, ({ delay }) => text(delay === 'overdue' && t('track_overdue'))],
     ['projects_spent', 13, ({ project }) => amount(project.spent)],
     ['projects_cost_from', 13, ({ project }) => amount(project.cost?.above)],
     ['projects_cost_to', 13, ({ project }) => amount(project.cost?.upto)],
@@ -49,6 +49,12 @@ export async function downloadWorkbook(i18n, rows, workspaces) {
     ['projects_added', 22, ({ project }) => text(isAddedByOrganisers(project) && t('projects_added'))],
     ['projects_changed', 22, ({ project }) => text(project.changed?.map((name) => t(`plan_${name}`)).join(' · '))],
     ['projects_by_review', 22, ({ project }) => text(isFromReview(project) && t('projects_by_review'))],
+    [
+      'projects_timing',
+      26,
+      ({ project, delay }) =>
+        text(delay === 'start-overdue' ? t('track_start_overdue') : lateCompletionText(i18n, project.completion)),
+    ],
   ];
   if (workspaces.some(({ name }) => name))
     columns.unshift(['workspace', 22, ({ workshop }) => text(nameOfWorkspaceId(i18n, workspaces, workshop.workspace))]);

@@ -3,16 +3,17 @@
 import { costText, dateText } from '../../shared/answers.js';
 import { inDigits } from '../../shared/numbers.js';
 import {
+  delayOf,
   isAddedByOrganisers,
   isFromReview,
-  isOverdue,
   latestNews,
+  localDay,
   revisedValues,
 } from '../../shared/project_progress.js';
 import { UserText } from '../components/user_text.jsx';
 import { useProjector } from '../context.js';
 import { Answers } from './answers.jsx';
-import { runoffText, supportText, translated } from './plan_summary.js';
+import { progressText, runoffText, supportText, translated } from './plan_summary.js';
 
 /** @typedef {import('../../shared/wire.js').PlanProject} PlanProject */
 /** @typedef {{plan: import('../../shared/wire.js').Plan, paging: string}} Listed */
@@ -28,15 +29,16 @@ function Name({ project }) {
 function Progress({ project }) {
   const { i18n, now } = useProjector();
   const status = project.status ?? 'not-started',
+    delay = delayOf(project, localDay(now())),
     news = latestNews(project, i18n.lang);
   return (
     <p class="project-progress">
-      <b class="tag" data-progress={status}>
-        {i18n.t(`progress_${status.replace('-', '_')}`)}
+      <b class="tag" data-progress={status} data-timing={project.completion?.timing}>
+        {progressText(i18n, status, project.completion)}
       </b>
-      {isOverdue(project, now()) && (
-        <b class="tag" data-progress="overdue">
-          {i18n.t('progress_overdue')}
+      {delay && (
+        <b class="tag" data-progress={delay}>
+          {progressText(i18n, delay)}
         </b>
       )}
       {news && (
@@ -97,7 +99,7 @@ export function ChosenCard({ chosen: { project, priority }, plan, paging }) {
 /** @param {Listed & {entry: ReturnType<Summary['timelineOf']>[number]}} props */
 export function Deadline({ entry: { project, by, at }, plan, paging }) {
   const { i18n, now } = useProjector();
-  const status = plan.tracked && isOverdue(project, now()) ? 'overdue' : project.status,
+  const status = (plan.tracked && delayOf(project, localDay(now()))) || project.status,
     approved = revisedValues(project).by,
     { lead } = translated(project, i18n.lang);
   return (
@@ -114,9 +116,9 @@ export function Deadline({ entry: { project, by, at }, plan, paging }) {
         )}
       </p>
       <p class="deadline-track">
-        <time class="tag" dateTime={by} data-state={status}>
+        <time class="tag" dateTime={by} data-state={status} data-timing={project.completion?.timing}>
           {dateText(i18n, by)}
-          {status && ` · ${i18n.t(`progress_${status.replace('-', '_')}`)}`}
+          {status && ` · ${progressText(i18n, status, project.completion)}`}
         </time>
       </p>
     </li>

@@ -1,7 +1,7 @@
 // What the plan's pages show: the selected projects, their total and deadlines, the priorities and what is still open. Pure.
 
 import { translated as translatedAnswers } from '../../shared/projects.js';
-import { costText } from '../../shared/answers.js';
+import { costText, dateText } from '../../shared/answers.js';
 import { toNumber } from '../../shared/numbers.js';
 import { pagesOf } from '../scale.js';
 
@@ -125,4 +125,11 @@ export function looseEndsOf(i18n, { objectives, not_adopted = [], open }) {
     return i18n.t(`plan_open_${is.replace(/-/gu, '_')}`, { a: `\u2068${i18n.pick(name).text}\u2069` });
   });
   return named.length < all.length ? [...lines, i18n.t('loose_more', { n: all.length - named.length })] : lines;
+}
+
+/** @param {I18n} i18n @param {string} state a status or a delay @param {PlanProject['completion']} [completion] */
+export function progressText(i18n, state, completion) {
+  if (completion?.timing === 'late') return i18n.t('progress_done_late');
+  if (completion?.timing === 'unconfirmed') return i18n.t('progress_done_by', { date: dateText(i18n, completion.by) });
+  return i18n.t(`progress_${state.replace('-', '_')}`);
 }

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { amountsOf, filterRows, rowsOf, totalsOf } from '../../desk/tracking/project_rows.js';
+import { amountsOf, filterRows, listedWorkshops, rowsOf, totalsOf } from '../../desk/tracking/project_rows.js';
 
-const NOW = Date.parse('2027-06-15T12:00:00');
+const TODAY = '2027-06-15';
 const project = (id, more) => ({ id, what: id, status: 'not-started', timeline: [], selected: true, ...more });
 const workshop = (code, money, ...projects) => ({ code, money, projects });
 const idsOf = (rows) => rows.map((row) => row.project.id);
@@ -14,12 +14,12 @@ test('overdue work comes first, then open work by deadline, then what is finishe
     project('dropped', { by: '2027-01', status: 'dropped' }),
     project('done', { by: '2027-01', status: 'done' }),
     project('undated'),
-    project('this month', { by: '2027-06' }),
+    project('this month', { by: '2027-06', overdue_from: '2027-07-01', start_overdue_from: '2027-02-01' }),
     project('soon', { by: '2027-06-20', status: 'in-progress' }),
-    project('late', { by: '2027-05' }),
-    project('rejected', { by: '2027-01', selected: false }),
+    project('late', { by: '2027-05', overdue_from: '2027-06-01' }),
+    project('rejected', { by: '2027-01', overdue_from: '2027-02-01', selected: false }),
   ];
-  const rows = rowsOf([workshop('1', 'EUR', ...projects)], NOW),
+  const rows = rowsOf([workshop('1', 'EUR', ...projects)], TODAY),
     shown = (filter) => idsOf(filterRows(rows, { ...everything, ...filter }));
   assert.deepEqual(shown(), ['late', 'soon', 'this month', 'undated', 'done', 'dropped']);
   assert.deepEqual(shown({ status: 'overdue' }), ['late']);
@@ -37,11 +37,11 @@ test('totals keep currencies apart, and leave out the cost of dropped projects b
     workshop('4', '', project('f', { spent: 1 })),
     workshop('5', '', project('g', { spent: 3 })),
   ];
-  assert.deepEqual(totalsOf(rowsOf(lists, NOW).map(amountsOf)), [
-    { money: '', spent: 1, cost: null, approved: null },
-    { money: '', spent: 3, cost: null, approved: null },
-    { money: 'EUR', spent: 42, cost: { above: 200, upto: 1000 }, approved: null },
-    { money: 'USD', spent: 7, cost: { above: 600, upto: undefined }, approved: null },
+  assert.deepEqual(totalsOf(rowsOf(lists, TODAY).map(amountsOf)), [
+    { money: '', spent: '1', cost: null, approved: null },
+    { money: '', spent: '3', cost: null, approved: null },
+    { money: 'EUR', spent: '42', cost: { above: '200', upto: '1000' }, approved: null },
+    { money: 'USD', spent: '7', cost: { above: '600', upto: undefined }, approved: null },
   ]);
 });
 
@@ -49,16 +49,22 @@ test('plans have an approved total together only if each of them was approved', 
   const exact = (amount) => ({ above: amount, upto: amount }),
     draft = { money: 'EUR', current_cost: exact(30) },
     approved = { ...draft, approved_cost: exact(20) };
-  assert.deepEqual(totalsOf([approved, approved]), [{ money: 'EUR', spent: 0, cost: exact(60), approved: exact(40) }]);
+  assert.deepEqual(totalsOf([approved, approved]), [
+    { money: 'EUR', spent: '0', cost: exact('60'), approved: exact('40') },
+  ]);
   assert.equal(totalsOf([approved, draft])[0].approved, null);
 });
 
-test('the money of a sample is not added to real money', () => {
-  const [real, sample] = [false, true].map((is_sample, at) => ({
-    code: String(at),
-    sample: is_sample,
-    money: 'EUR',
-    spent: 5 + at,
-  }));
-  assert.deepEqual([totalsOf([real, sample])[0].spent, totalsOf([sample])[0].spent], [5, 6]);
+test('a subtotal is exact, also with fractions and beyond the precision of floating point', () => {
+  const spent = (...amounts) => totalsOf(amounts.map((one) => ({ money: 'EUR', spent: one })))[0].spent;
+  assert.equal(spent('1/10', 0.2), '3/10');
+  assert.equal(spent(Number.MAX_SAFE_INTEGER, 2), '9007199254740993');
+});
+
+test('a sample is listed only without real projects, or when it is chosen', () => {
+  const [real, empty] = [workshop('real', 'EUR', project('a')), workshop('empty', 'EUR')],
+    sample = { ...workshop('sample', 'EUR', project('b')), sample: true };
+  assert.deepEqual(listedWorkshops([sample, real], ''), [real]);
+  assert.deepEqual(listedWorkshops([sample, real], 'sample'), [sample]);
+  assert.deepEqual(listedWorkshops([sample, empty], ''), [sample, empty]);
 });
