@@ -47,7 +47,7 @@ inEachEngine('a review', (place) => {
     await opensSection(desk, 'reviews');
     const { items, notes } = await holdsReview();
     assert.equal(items.filter(({ kind }) => kind === 'vote').length, projects.length);
-    assert.match(notes('en'), /In progress[^]*Sample tests.*615.*\n.*173.*at least.*840/u);
+    assert.match(notes('en'), /In progress[^]*Sample tests.*\n.*Baseline.*173.*Now.*615.*\n.*Target.*at least.*840/u);
     assert.match(notes('ar'), /قيد التنفيذ/u);
     assert.doesNotMatch(notes('en'), /937|EUR/u);
 

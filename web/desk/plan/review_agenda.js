@@ -4,16 +4,19 @@
 import { costText } from '../../shared/answers.js';
 import { inDigits } from '../../shared/numbers.js';
 import { joinFacts } from '../components/format.js';
-import { statusText } from '../projects/progress.js';
+import { lateCompletionText, statusText } from '../projects/progress.js';
+import { byLanguage } from '../translations/languages.js';
 import { textIn } from './register.js';
 import { isolated, readingText, targetText, titleOf, verdictText, versionText, whenText } from './wording.js';
 
 /** @import {Cost, Indicator, Objective, Project, Register, Version} from '../../shared/register_types.d.ts' */
+/** @typedef {Omit<import('../../shared/wire.js').Workshop, 'items' | 'stage'>} Workshop */
 /** @typedef {{shows_money: boolean, has_groups: boolean, places: number}} Choices `places` are for new projects */
 /** @typedef {(write: (i18n: I18n) => string) => Record<string, string>} Translate gives a text in each language of the workshop */
+/** @typedef {{lines: number, write: (i18n: I18n) => string}} Entry a part of a slide that has at most so many lines */
 
-/** More would be too small on the projector, so an objective continues on another slide. */
-const ENTRIES_MAX = 4;
+/** More would be too small for the back of a room, so an objective continues on another slide. */
+const LINES_MAX = 5;
 const LINE_LENGTH_MAX = 110;
 const COST_RANGES = [10000, 50000, 250000];
 
@@ -26,8 +29,24 @@ const labelled = ({ t }, key, now, approved) =>
   now &&
   `${t(key)}: ${isolated(now)}${approved && approved !== now ? ` (${t('strategy_approved', { value: approved })})` : ''}`;
 
-/** A line with the answer, and one with its figures. @param {string} heading @param {string} figures */
-const entry = (heading, figures) => [`• ${heading}`, figures && `\u2003${figures}`].filter(Boolean).join('\n');
+/** A heading, and its figures on indented lines. @param {string} heading @param {...string} figures */
+const entry = (heading, ...figures) => [`• ${heading}`, ...figures.filter(Boolean)].join('\n\u2003');
+
+/** Divides entries among slides, and keeps each of them whole. @param {Entry[]} entries @returns {Entry[][]} */
+function pagesOf(entries) {
+  /** @type {Entry[][]} */
+  const pages = [];
+  let free = 0;
+  for (const one of entries) {
+    if (one.lines > free) {
+      pages.push([]);
+      free = LINES_MAX;
+    }
+    pages[pages.length - 1].push(one);
+    free -= one.lines;
+  }
+  return pages;
+}
 
 /** @param {I18n} i18n @param {Indicator} indicator @param {string} number of its project, or '' */
 function indicatorEntry(i18n, indicator, number) {
@@ -50,26 +69,27 @@ function indicatorEntry(i18n, indicator, number) {
   return entry(
     joinFacts(
       inDigits(number, i18n.digits),
-      `${isolated(shortened(textIn(i18n, name)))}: ${reading}`,
-      latest && !latest.reached && verdictText(i18n, indicator),
+      isolated(shortened(textIn(i18n, name))),
+      latest && verdictText(i18n, indicator),
     ),
     joinFacts(
       !confidential && labelled(i18n, 'strategy_baseline', targetText(i18n, { value: baseline }, undefined, unit)),
-      labelled(
-        i18n,
-        'strategy_target',
-        targetOf(indicator),
-        approved && targetOf(approved, indicator.assessment.target?.date),
-      ),
+      labelled(i18n, 'strategy_now', reading),
+    ),
+    labelled(
+      i18n,
+      'strategy_target',
+      targetOf(indicator),
+      approved && targetOf(approved, indicator.assessment.target?.date),
     ),
   );
 }
 
 /** @param {I18n} i18n @param {Project} project */
-const stateOf = (i18n, { planned, status, overdue, approved }) =>
+const stateOf = (i18n, { planned, status, overdue, start_overdue, completion, approved }) =>
   joinFacts(
-    planned ? statusText(i18n, status) : i18n.t('strategy_review_waiting'),
-    overdue && i18n.t('track_overdue'),
+    planned ? lateCompletionText(i18n, completion) || statusText(i18n, status) : i18n.t('strategy_review_waiting'),
+    overdue ? i18n.t('track_overdue') : start_overdue && i18n.t('track_start_overdue'),
     planned && !approved && status !== 'dropped' && i18n.t('strategy_review_unapproved'),
   );
 
@@ -87,11 +107,11 @@ function moneyOf(i18n, { cost, spent, approved }, money) {
   );
 }
 
-/** @param {{indicators: Indicator[]}} owner @returns {((i18n: I18n) => string)[]} */
-const indicatorLines = ({ indicators }, number = '') =>
+/** @param {{indicators: Indicator[]}} owner @returns {Entry[]} */
+const indicatorEntries = ({ indicators }, number = '') =>
   indicators
     .filter(({ name, latest, targets }) => name[''] && (latest || targets.length > 0))
-    .map((one) => (i18n) => indicatorEntry(i18n, one, number));
+    .map((one) => ({ lines: 3, write: (i18n) => indicatorEntry(i18n, one, number) }));
 
 /** @param {Project} project */
 const isVotedOn = ({ status, number }) => !!number && status !== 'done' && status !== 'dropped';
@@ -102,8 +122,15 @@ export const projectsToReview = ({ objectives }) => objectives.flatMap(({ projec
 /** @param {Project} project */
 const motionId = ({ number }) => `project-${number.replace('.', '-')}`;
 
+/** Once people have joined, a group's translations are kept apart from its name. @param {Workshop} workshop */
+const translatedGroups = ({ groups, languages, translations = {} }) =>
+  groups.map((group) => {
+    const [, translated] = Object.entries(translations).find(([wording]) => wording === group.name) ?? [];
+    return translated ? { ...group, name: { ...translated, ...byLanguage(group.name, languages) } } : group;
+  });
+
 /**
- * @param {Omit<import('../../shared/wire.js').Workshop, 'items' | 'stage'>} workshop @param {Register & {version: Version}} register
+ * @param {Workshop} workshop @param {Register & {version: Version}} register
  * @param {Choices} choices @param {Translate} text
  */
 export function reviewAgenda(workshop, register, { shows_money, has_groups, places }, text) {
@@ -113,18 +140,13 @@ export function reviewAgenda(workshop, register, { shows_money, has_groups, plac
     live = workshop.groups.some((group) => 'weight' in group) ? {} : { results: 'live' },
     adopted = objectives.filter(({ dropped_by_room }) => !dropped_by_room);
 
-  /** @param {string} id @param {(i18n: I18n) => string} title @param {((i18n: I18n) => string)[]} lines */
-  const slides = (id, title, lines) =>
-    Array.from({ length: Math.ceil(lines.length / ENTRIES_MAX) }, (_, page) => ({
-      id: `${id}-${page + 1}`,
+  /** @param {string} id @param {(i18n: I18n) => string} title @param {Entry[]} entries */
+  const slides = (id, title, entries) =>
+    pagesOf(entries).map((page, at) => ({
+      id: `${id}-${at + 1}`,
       kind: 'slide',
       title: text(title),
-      note: text((i18n) =>
-        lines
-          .slice(page * ENTRIES_MAX, (page + 1) * ENTRIES_MAX)
-          .map((line) => line(i18n))
-          .join('\n'),
-      ),
+      note: text((i18n) => page.map(({ write }) => write(i18n)).join('\n')),
     }));
 
   /** @param {Project} project */
@@ -148,21 +170,26 @@ export function reviewAgenda(workshop, register, { shows_money, has_groups, plac
     })),
   });
 
+  /** @param {Project} project @returns {Entry} */
+  const projectEntry = (project) => ({
+    lines: money === null ? 1 : 2,
+    write: (i18n) => entry(`${titleOf(i18n, project)}: ${stateOf(i18n, project)}`, moneyOf(i18n, project, money)),
+  });
+
   /** @param {Objective} objective */
   function itemsOf(objective) {
-    const lines = [
-      ...indicatorLines(objective),
+    const entries = [
+      ...indicatorEntries(objective),
       ...objective.projects
         .filter(({ planned }) => planned)
         .flatMap((project) => [
-          (/** @type {I18n} */ i18n) =>
-            entry(`${titleOf(i18n, project)}: ${stateOf(i18n, project)}`, moneyOf(i18n, project, money)),
-          ...(project.status === 'dropped' ? [] : indicatorLines(project, project.number)),
+          projectEntry(project),
+          ...(project.status === 'dropped' ? [] : indicatorEntries(project, project.number)),
         ]),
     ];
-    if (lines.length === 0) lines.push(({ t }) => t('strategy_review_nothing'));
+    if (entries.length === 0) entries.push({ lines: 1, write: ({ t }) => t('strategy_review_nothing') });
     return [
-      ...slides(`objective-${objective.number}`, (i18n) => titleOf(i18n, objective), lines),
+      ...slides(`objective-${objective.number}`, (i18n) => titleOf(i18n, objective), entries),
       ...objective.projects.filter(isVotedOn).map(motion),
     ];
   }
@@ -188,7 +215,7 @@ export function reviewAgenda(workshop, register, { shows_money, has_groups, plac
     title: text(title),
     languages: workshop.languages,
     sample: workshop.sample,
-    groups: workshop.groups,
+    groups: translatedGroups(workshop),
     settings: { digits: workshop.digits, group_limit: workshop.group_limit, group_required: workshop.group_required },
     review_of: {
       code: workshop.code,
@@ -198,7 +225,10 @@ export function reviewAgenda(workshop, register, { shows_money, has_groups, plac
       objectives: Object.fromEntries(adopted.map(({ number, id }) => [number, id])),
     },
     items: [
-      ...slides('plan', title, [(i18n) => versionText(i18n, version), ...indicatorLines(strategy)]),
+      ...slides('plan', title, [
+        { lines: 1, write: (i18n) => versionText(i18n, version) },
+        ...indicatorEntries(strategy),
+      ]),
       ...objectives.flatMap(itemsOf),
       ...(has_groups ? group_work : []),
     ],
