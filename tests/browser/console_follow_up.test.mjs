@@ -44,6 +44,8 @@ inEachEngine(
       await first.setsLanguage('en');
       for (const desk of [first, second]) {
         await desk.click('[data-part="archived"] [data-act="track-plan"]');
+        await desk.sees('the form has opened', (row) => !!document.querySelector(row), ROW);
+        await closesProgress(desk);
         await pressesOn(desk, '1-1', 'project-progress');
       }
       assert.deepEqual(await marks(), ['Overdue', 'Not started'], 'a late project shows before anyone has reported');

@@ -2,16 +2,19 @@
 
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
 import { changesOf, FIRST_DAY, plannedDay, record } from '../plan/register.mjs';
 import { StrategyDay } from '../plan/strategy_day.mjs';
 import { trackedDay } from '../plan/tracked_day.mjs';
+import { unzipped } from '../plan/word_file.mjs';
 import { create } from '../support/http.mjs';
 import { until } from '../support/until.mjs';
 import { Desk, Records, Stage } from './room/people.mjs';
 import { savesDialog } from './room/presenting.mjs';
+import { closesProgress } from './room/projects.mjs';
 import { openStartPage } from './room/start_page.mjs';
 import { facilitator, inEachEngine, voters } from './room/suite.mjs';
 
@@ -152,6 +155,40 @@ inEachEngine(
         await desk.seesTextIn('[data-project="1-1"]', text);
       const records = await Records.open(context, running, { lang: 'en' });
       await records.seesTextIn('.download-list', 'as first approved');
+    });
+
+    test('the projector, projects page and workbook say what was late, by the server’s day', async (t) => {
+      const day = await plannedDay(t),
+        { running } = day,
+        [late, unconfirmed, unstarted] = ['1-1', '1-2', '2-1'].map((id) => ({ subject: `project/tables/1/${id}` }));
+      await record(running, {
+        changes: [
+          ...[late, unconfirmed].flatMap((project) => changesOf(project, { by: '2025-06' })),
+          ...changesOf(unstarted, { start: '2025-06', by: '2026-06' }),
+        ],
+      });
+      await day.calendar.turnTo('2025-09-15', day);
+      await record(running, {
+        changes: [
+          ...changesOf({ ...late, key: '2025-07-15' }, { status: 'in-progress' }),
+          ...[late, unconfirmed].flatMap((project) => changesOf({ ...project, key: '2025-09-01' }, { status: 'done' })),
+        ],
+      });
+      const context = await place.context(t),
+        [stage, desk] = [await Stage.open(context, running, { lang: 'en' }), await Desk.open(context, running)],
+        marks = { '1-1': 'Done after the deadline', '1-2': 'Done by', '2-1': 'Should have started' };
+      await desk.setsLanguage('en');
+      await desk.click('.agenda [data-act="track-plan"]');
+      await closesProgress(desk);
+      for (const page of [stage, desk])
+        for (const [id, text] of Object.entries(marks)) await page.seesTextIn(`[data-project="${id}"]`, text);
+      await desk.seesTextIn('[data-total="overdue"]', '0');
+      const [download] = await Promise.all([
+        desk.page.raw.waitForEvent('download'),
+        desk.click('[data-act="download-projects"]'),
+      ]);
+      const workbook = [...unzipped(await readFile(await download.path())).values()].join('');
+      for (const text of Object.values(marks)) assert.ok(workbook.includes(text), text);
     });
 
     test('five workshops are compared without the library, and print on one landscape page', async (t) => {

@@ -138,9 +138,9 @@ inEachEngine(
       await desk.page.raw.fill('[data-field="project-answer"]', CORRECTED);
       await savesDialog(desk, 'project-save');
 
-      await context.raw.clock.setSystemTime(Date.now() + 366 * DAY_MS); // the projects page uses the browser's clock
       await comesBackAfter(366);
       await desk.click('.agenda [data-act="track-plan"]');
+      await closesProgress(desk);
       for (const [at, status] of ['done', 'in-progress', 'dropped'].entries()) {
         await desk.click(`${projects[at]} [data-act="project-progress"]`);
         const number = await desk.sees(

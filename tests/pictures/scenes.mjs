@@ -9,6 +9,7 @@ import { opensInPrepare } from '../browser/room/before_the_day.mjs';
 import { editsItem, entersMode, seesInPreview } from '../browser/room/editor.mjs';
 import { Desk, Phone, Stage } from '../browser/room/people.mjs';
 import { opensPlan, opensSection } from '../browser/room/plan_steps.mjs';
+import { closesProgress } from '../browser/room/projects.mjs';
 import { leadSample } from '../browser/room/sample.mjs';
 import { arrivesInConsole, openStartPage } from '../browser/room/start_page.mjs';
 import { bytes } from '../browser/room/taken_home.mjs';
@@ -229,6 +230,7 @@ async function followingUp(setting) {
   await camera.save('progress', desk);
   await entersMode(desk, 'present');
   await desk.click(act('track-plan'));
+  await closesProgress(desk);
   await desk.page.raw.waitForSelector('[data-project]');
   await camera.save('tracking', desk);
 }

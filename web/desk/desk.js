@@ -32,7 +32,7 @@
 //                 decks: import-deck, deck-choose, deck-save, deck-replace, deck-remove, select-page, vote-after; images:
 //                 image-choose, image-remove; categories-PRESET, category-add, category-remove; the side panel: side-agenda (turnout), side-people,
 //                 side-questions, qa-enable, qa-mode-MODE, qa-filter-STATE, qa-approve, qa-show, qa-answered, qa-hide, next-question;
-//                 progress: track-plan, and on the projects page project-progress, repeat-copy; in the Progress form status-STATUS (of the project
+//                 progress: track-plan (the projects page with its Progress form open), and on the projects page project-progress, repeat-copy; in the Progress form status-STATUS (of the project
 //                 that was chosen there), project-news, news-save, news-withdraw, progress-save, download-progress, issue-report;
 //                 Plan: plan-section, plan-progress, add-project, take-up-project, drop-project, revision-save, record-approval, approval-save;
 //                 a survey: survey-start, survey-end (each with -sure), survey-deadline, survey-use, survey-create; compare, compare-sure;

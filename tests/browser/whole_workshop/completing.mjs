@@ -50,7 +50,6 @@ async function report(workshop) {
     { number } = projectsOf(await registerOf(workshop)).find(({ planned }) => planned),
     projects = { [number]: { status: 'in-progress', spent: '١٢٥٠٠', news: NEWS } };
   await desk.click('.agenda [data-act="track-plan"]');
-  await desk.click('[data-act="open-progress"]');
   await plan.entersPeriod(desk, { readings: ['9'], projects, narrative: 'بدأ العمل في موعده' });
   await screens.lookAt('projects page', desk.page, 'form');
   await plan.issuesReport(desk, {});

@@ -3,7 +3,8 @@
 import { showsAsAdopted } from '../../shared/project_progress.js';
 import { isTracked, trackableItem } from './progress.js';
 
-const openProjectsPage = () => location.assign(`?view=projects${location.hash}`);
+/** The projects page has the form that also saves in an archived workshop. */
+const openProgress = () => location.assign(`?view=projects&section=progress${location.hash}`);
 
 /** @param {Desk} desk @returns {ButtonProps[]} none until group work has ended */
 export function trackButtons({ i18n, state, perform }) {
@@ -12,7 +13,7 @@ export function trackButtons({ i18n, state, perform }) {
   const toggleAdopted = () => perform({ do: 'show', view: 'plan', face: on ? 'picture' : 'adopted' });
   /** @type {ButtonProps[]} */
   const buttons = [
-    { act: 'track-plan', label: i18n.t('track_plan'), icon: 'clock', tone: 'quiet', run: openProjectsPage },
+    { act: 'track-plan', label: i18n.t('track_plan'), icon: 'clock', tone: 'quiet', run: openProgress },
     { act: 'plan-as-adopted', label: i18n.t('track_as_adopted'), tone: 'quiet', on, run: toggleAdopted },
   ];
   return isTracked(state) && !state.workshop?.archived ? buttons : buttons.slice(0, 1);

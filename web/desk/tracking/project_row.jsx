@@ -73,7 +73,7 @@ export function ProjectRow({ row, origin, update }) {
         </td>
         {update && (
           <td class="tracking-actions">
-            {is_followed && <Button act="project-progress" label={t('projects_update')} run={update} />}
+            {is_followed && <Button act="project-progress" label={t('track_plan')} run={update} />}
           </td>
         )}
       </tr>

@@ -25,6 +25,15 @@ import { downloadWorkbook } from './workbook.js';
 
 const PAGE_ROWS = 50;
 
+/** Whether the address asks for the Progress form. The request is removed, so that the form opens once. */
+function takeProgressRequest() {
+  const url = new URL(location.href);
+  if (url.searchParams.get('section') !== 'progress') return false;
+  url.searchParams.delete('section');
+  history.replaceState(history.state, '', url);
+  return true;
+}
+
 /**
  * @param {object} props
  * @param {import('../start/admin_api.js').AdminApi} props.api
@@ -67,7 +76,6 @@ export function ProjectsPage({ api, only, workspaces, place, onChooseWorkshop, a
   const workshops = useMemo(() => listedWorkshops(in_workspace, place.workshop), [in_workspace, place.workshop]);
   const every_row = useMemo(() => rowsOf(workshops, today), [workshops, today]),
     rows = useMemo(() => filterRows(every_row, filter), [every_row, filter]);
-  if (!all) return <ErrorText>{problem}</ErrorText>;
 
   /** @param {ProjectList} workshop @param {string} [focus] a project's id in the register */
   function openProgress({ code, title, archived }, focus) {
@@ -79,6 +87,11 @@ export function ProjectsPage({ api, only, workspaces, place, onChooseWorkshop, a
       </Dialog>
     ));
   }
+  useEffect(() => {
+    if (only && all?.[0] && takeProgressRequest()) openProgress(all[0]);
+  });
+  if (!all) return <ErrorText>{problem}</ErrorText>;
+
   const single = workshops.length === 1 && (every_row.length > 0 || only) ? workshops[0] : null,
     is_filtered = Object.values(filter).some((value) => value.trim()),
     origin = {
@@ -153,11 +166,6 @@ export function ProjectsPage({ api, only, workspaces, place, onChooseWorkshop, a
           label={t('start_show_more', { count: rows.length - count })}
           run={() => setCount(count + 4 * PAGE_ROWS)}
         />
-      )}
-      {single && accessTo && (
-        <div class="row">
-          <Button act="open-progress" label={t('projects_progress')} icon="clock" run={() => openProgress(single)} />
-        </div>
       )}
       {single && <Targets key={single.code} api={api} workshop={single} />}
     </section>
