@@ -80,7 +80,7 @@ inEachEngine('a review', (place) => {
     );
 
     await backToStart(desk, running);
-    await desk.sees('the reviews are listed', () => document.querySelectorAll('.start-workshop').length === 3);
+    await desk.seesTextIn(act('show-samples'), '3');
     await seesCount(desk, act('compare'), 0);
   });
 });

@@ -35,12 +35,8 @@ export const textOf = (project, name, lang) => project.translations?.[name]?.[la
 export const titleOf = (project, lang) =>
   textOf(project, 'what', lang) || textOf(project, 'step', lang) || (project.number ?? project.id);
 
-/**
- * The workshops that the page lists, counts and exports. Invented projects are never mixed with real ones.
- * @param {ProjectList[]} workshops @param {string} code of the chosen one, or "" for all
- */
-export function listedWorkshops(workshops, code) {
-  if (code) return workshops.filter((one) => one.code === code);
+/** The workshops in the totals and the workbook. Invented projects are never added to real ones. @param {ProjectList[]} workshops */
+export function countedWorkshops(workshops) {
   const real = workshops.filter(({ sample }) => !sample);
   return real.some(({ projects, unavailable }) => projects.length > 0 || unavailable) ? real : workshops;
 }

@@ -15,7 +15,7 @@ import { ProgressPanel } from '../plan/progress_panel.jsx';
 import { STATUSES, statusText } from '../projects/progress.js';
 import { JointReportButton } from './joint_report_button.jsx';
 import { ProjectRow } from './project_row.jsx';
-import { amountsOf, filterRows, listedWorkshops, rowsOf, totalsOf } from './project_rows.js';
+import { amountsOf, countedWorkshops, filterRows, rowsOf, totalsOf } from './project_rows.js';
 import { Targets } from './targets.jsx';
 import { downloadWorkbook } from './workbook.js';
 
@@ -73,7 +73,10 @@ export function ProjectsPage({ api, only, workspaces, place, onChooseWorkshop, a
     () => (all ?? []).filter(({ workspace }) => !place.workspace || workspace === place.workspace),
     [all, place.workspace],
   );
-  const workshops = useMemo(() => listedWorkshops(in_workspace, place.workshop), [in_workspace, place.workshop]);
+  const workshops = useMemo(
+    () => in_workspace.filter(({ code }) => !place.workshop || code === place.workshop),
+    [in_workspace, place.workshop],
+  );
   const every_row = useMemo(() => rowsOf(workshops, today), [workshops, today]),
     rows = useMemo(() => filterRows(every_row, filter), [every_row, filter]);
 
@@ -98,7 +101,9 @@ export function ProjectsPage({ api, only, workspaces, place, onChooseWorkshop, a
       workspaces: workspaces.length > 1 && !place.workspace ? workspaces : null,
       has_workshop: workshops.length > 1,
     };
-  const download = () => downloadWorkbook(i18n, rows, workspaces).catch(() => setProblem(t('download_failed')));
+  const counted = new Set(countedWorkshops(workshops)),
+    counted_rows = rows.filter(({ workshop }) => counted.has(workshop));
+  const download = () => downloadWorkbook(i18n, counted_rows, workspaces).catch(() => setProblem(t('download_failed')));
   const headings = [
     'projects_project',
     'projects_lead',
@@ -115,7 +120,10 @@ export function ProjectsPage({ api, only, workspaces, place, onChooseWorkshop, a
         .map(({ code, title }) => (
           <Note key={code} class="start-warning" text={t('projects_unavailable', { title: i18n.pick(title).text })} />
         ))}
-      {every_row.length > 0 && <Totals rows={rows} amounts={is_filtered ? rows.map(amountsOf) : workshops} />}
+      {every_row.length > 0 && (
+        <Totals rows={counted_rows} amounts={is_filtered ? counted_rows.map(amountsOf) : [...counted]} />
+      )}
+      <Note data-part="without-sample" text={counted_rows.length < rows.length && t('projects_without_sample')} />
       {(every_row.length > 0 || place.workshop !== '') && (
         <div class="row tracking-filters">
           <Filters rows={every_row} filter={filter} onChange={(part) => setFilter({ ...filter, ...part })} />
@@ -133,7 +141,7 @@ export function ProjectsPage({ api, only, workspaces, place, onChooseWorkshop, a
             act="download-projects"
             label={t('projects_download')}
             icon="save"
-            off={rows.length === 0}
+            off={counted_rows.length === 0}
             run={download}
           />
           {!only && !place.workshop && (

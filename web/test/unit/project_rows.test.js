@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { amountsOf, filterRows, listedWorkshops, rowsOf, totalsOf } from '../../desk/tracking/project_rows.js';
+import { amountsOf, countedWorkshops, filterRows, rowsOf, totalsOf } from '../../desk/tracking/project_rows.js';
 
 const TODAY = '2027-06-15';
 const project = (id, more) => ({ id, what: id, status: 'not-started', timeline: [], selected: true, ...more });
@@ -61,10 +61,9 @@ test('a subtotal is exact, also with fractions and beyond the precision of float
   assert.equal(spent(Number.MAX_SAFE_INTEGER, 2), '9007199254740993');
 });
 
-test('a sample is listed only without real projects, or when it is chosen', () => {
+test('a sample is in the totals only if there are no real projects', () => {
   const [real, empty] = [workshop('real', 'EUR', project('a')), workshop('empty', 'EUR')],
     sample = { ...workshop('sample', 'EUR', project('b')), sample: true };
-  assert.deepEqual(listedWorkshops([sample, real], ''), [real]);
-  assert.deepEqual(listedWorkshops([sample, real], 'sample'), [sample]);
-  assert.deepEqual(listedWorkshops([sample, empty], ''), [sample, empty]);
+  assert.deepEqual(countedWorkshops([sample, real]), [real]);
+  assert.deepEqual(countedWorkshops([sample, empty]), [sample, empty]);
 });
