@@ -2,19 +2,17 @@
 
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
 import { changesOf, FIRST_DAY, plannedDay, record } from '../plan/register.mjs';
 import { StrategyDay } from '../plan/strategy_day.mjs';
 import { trackedDay } from '../plan/tracked_day.mjs';
-import { unzipped } from '../plan/word_file.mjs';
 import { create } from '../support/http.mjs';
 import { until } from '../support/until.mjs';
 import { Desk, Records, Stage } from './room/people.mjs';
 import { savesDialog } from './room/presenting.mjs';
-import { closesProgress } from './room/projects.mjs';
+import { closesProgress, downloadedWorkbook } from './room/projects.mjs';
 import { openStartPage } from './room/start_page.mjs';
 import { facilitator, inEachEngine, voters } from './room/suite.mjs';
 
@@ -183,11 +181,7 @@ inEachEngine(
       for (const page of [stage, desk])
         for (const [id, text] of Object.entries(marks)) await page.seesTextIn(`[data-project="${id}"]`, text);
       await desk.seesTextIn('[data-total="overdue"]', '0');
-      const [download] = await Promise.all([
-        desk.page.raw.waitForEvent('download'),
-        desk.click('[data-act="download-projects"]'),
-      ]);
-      const workbook = [...unzipped(await readFile(await download.path())).values()].join('');
+      const workbook = await downloadedWorkbook(desk);
       for (const text of Object.values(marks)) assert.ok(workbook.includes(text), text);
     });
 

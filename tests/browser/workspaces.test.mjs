@@ -6,13 +6,22 @@ import { test } from 'node:test';
 
 import { unzipped } from '../plan/word_file.mjs';
 import { lanName } from '../support/packages.mjs';
+import { create } from '../support/http.mjs';
 import { until } from '../support/until.mjs';
-import { addLink, addWorkspace, api, heldWorkshop, holdClusterDay, using } from '../workspaces/programme.mjs';
+import {
+  addLink,
+  addWorkspace,
+  api,
+  clusterAgenda,
+  heldWorkshop,
+  holdClusterDay,
+  using,
+} from '../workspaces/programme.mjs';
 import { settle, violationsWherePossible } from './room/axe.mjs';
 import { Desk, Stage } from './room/people.mjs';
 import { savesDialog } from './room/presenting.mjs';
 import { savesPeriod } from './room/plan_steps.mjs';
-import { closesProgress } from './room/projects.mjs';
+import { closesProgress, downloadedWorkbook } from './room/projects.mjs';
 import { onlyInChromium } from './room/skipped_checks.mjs';
 import { arrivesInConsole, openStartPage, pressesOnRow } from './room/start_page.mjs';
 import { inEachEngine, server } from './room/suite.mjs';
@@ -40,11 +49,7 @@ async function assertFitsLargeText({ page }) {
 }
 
 async function assertDownloadsProjects(director) {
-  const [download] = await Promise.all([
-    director.page.raw.waitForEvent('download'),
-    director.click('[data-act="download-projects"]'),
-  ]);
-  const workbook = [...unzipped(await readFile(await download.path())).values()].join('');
+  const workbook = await downloadedWorkbook(director);
   for (const text of ['=وصل الجهاز &lt;b&gt;', '<v>12500</v>', 'Stone day']) assert.ok(workbook.includes(text), text);
   assert.doesNotMatch(workbook, /<f>/);
   const [report] = await Promise.all([
@@ -153,5 +158,19 @@ inEachEngine('a programme office', (place) => {
     await manager.page.reload();
     await manager.sees('the link is refused', () => document.body.innerText.includes('هذا الرابط ناقص أو أُلغي'));
     assert.deepEqual(await textsOf(manager, '[data-code]'), []);
+  });
+
+  test('lists a sample beside a real plan, but neither counts nor exports it', async (t) => {
+    const running = await server(t, null);
+    await heldWorkshop(running.ready, 'Invented day');
+    await holdClusterDay(await create(running.ready, clusterAgenda('Real day', { sample: false })));
+    const office = await openStartPage(await place.context(t), running);
+    await office.click('[data-act="view-projects"]');
+    await seesElement(office, '[data-part="without-sample"]');
+    assert.equal((await textsOf(office, '[data-project]')).length, 4);
+    assert.deepEqual(await textsOf(office, '[data-total="all"] b'), ['2']);
+    if (!onlyInChromium(place, 'downloads')) return;
+    const workbook = await downloadedWorkbook(office);
+    assert.deepEqual([workbook.includes('Real day'), workbook.includes('Invented day')], [true, false]);
   });
 });
