@@ -163,6 +163,7 @@ inEachEngine(
         changes: [
           ...[late, unconfirmed].flatMap((project) => changesOf(project, { by: '2025-06' })),
           ...changesOf(unstarted, { start: '2025-06', by: '2026-06' }),
+          ...changesOf({ subject: 'strategy' }, { published: 'on' }), // or the projector gets no start
         ],
       });
       await day.calendar.turnTo('2025-09-15', day);

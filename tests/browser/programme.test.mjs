@@ -152,7 +152,7 @@ inEachEngine(
       }
       await desk.sees('only the unfinished project is overdue', () => {
         const marks = [...document.querySelectorAll('[data-progress]')];
-        return marks.map(({ textContent }) => textContent).join() === 'متأخر,قيد التنفيذ,مكتمل,أُلغي';
+        return /^متأخر,قيد التنفيذ,اكتمل بحلول [^,]+,أُلغي$/u.test(marks.map(({ textContent }) => textContent).join());
       });
       await backToConsole(desk);
       await (await facilitator(t, running)).act('plan', { base: 0, set: { 'strategy:chapter/originals': 'on' } });

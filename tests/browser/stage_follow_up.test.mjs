@@ -57,7 +57,8 @@ inEachEngine('the projector', (place) => {
           [...document.querySelectorAll(`[data-project="${project}"] [data-progress]`)].map((mark) => mark.textContent),
         id,
       );
-    assert.deepEqual([await marks('1-1'), await marks('4-1')], [['Not started', 'Overdue'], ['Done']]);
+    assert.deepEqual(await marks('1-1'), ['Not started', 'Overdue']);
+    assert.match((await marks('4-1')).join('|'), /^Done by [^|]+$/u);
     assert.ok(await isShown(stage, '.objective [data-progress="done"]'));
     await settle(stage.page);
     assert.deepEqual(await violationsWherePossible(stage.page), []);
