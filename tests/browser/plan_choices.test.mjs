@@ -12,6 +12,7 @@ import { create } from '../support/http.mjs';
 import { until } from '../support/until.mjs';
 import { Desk, Records, Stage } from './room/people.mjs';
 import { savesDialog } from './room/presenting.mjs';
+import { closesProgress, downloadedWorkbook } from './room/projects.mjs';
 import { openStartPage } from './room/start_page.mjs';
 import { facilitator, inEachEngine, voters } from './room/suite.mjs';
 
@@ -152,6 +153,37 @@ inEachEngine(
         await desk.seesTextIn('[data-project="1-1"]', text);
       const records = await Records.open(context, running, { lang: 'en' });
       await records.seesTextIn('.download-list', 'as first approved');
+    });
+
+    test('the projector, projects page and workbook say what was late, by the server’s day', async (t) => {
+      const day = await plannedDay(t),
+        { running } = day,
+        [late, unconfirmed, unstarted] = ['1-1', '1-2', '2-1'].map((id) => ({ subject: `project/tables/1/${id}` }));
+      await record(running, {
+        changes: [
+          ...[late, unconfirmed].flatMap((project) => changesOf(project, { by: '2025-06' })),
+          ...changesOf(unstarted, { start: '2025-06', by: '2026-06' }),
+          ...changesOf({ subject: 'strategy' }, { published: 'on' }), // or the projector gets no start
+        ],
+      });
+      await day.calendar.turnTo('2025-09-15', day);
+      await record(running, {
+        changes: [
+          ...changesOf({ ...late, key: '2025-07-15' }, { status: 'in-progress' }),
+          ...[late, unconfirmed].flatMap((project) => changesOf({ ...project, key: '2025-09-01' }, { status: 'done' })),
+        ],
+      });
+      const context = await place.context(t),
+        [stage, desk] = [await Stage.open(context, running, { lang: 'en' }), await Desk.open(context, running)],
+        marks = { '1-1': 'Done after the deadline', '1-2': 'Done by', '2-1': 'Should have started' };
+      await desk.setsLanguage('en');
+      await desk.click('.agenda [data-act="track-plan"]');
+      await closesProgress(desk);
+      for (const page of [stage, desk])
+        for (const [id, text] of Object.entries(marks)) await page.seesTextIn(`[data-project="${id}"]`, text);
+      await desk.seesTextIn('[data-total="overdue"]', '0');
+      const workbook = await downloadedWorkbook(desk);
+      for (const text of Object.values(marks)) assert.ok(workbook.includes(text), text);
     });
 
     test('five workshops are compared without the library, and print on one landscape page', async (t) => {

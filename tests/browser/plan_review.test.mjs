@@ -9,7 +9,7 @@ import { holdVote, inDays } from '../workspaces/programme.mjs';
 import { violationsWherePossible } from './room/axe.mjs';
 import { approves, opensPlan, opensSection, seesCount } from './room/plan_steps.mjs';
 import { savedAgenda } from './room/presenting.mjs';
-import { arrivesInConsole, openStartPage, pressesOnRow } from './room/start_page.mjs';
+import { arrivesInConsole, backToStart, openStartPage, pressesOnRow } from './room/start_page.mjs';
 import { facilitator, inEachEngine } from './room/suite.mjs';
 
 const act = (name) => `[data-act="${name}"]`;
@@ -47,7 +47,7 @@ inEachEngine('a review', (place) => {
     await opensSection(desk, 'reviews');
     const { items, notes } = await holdsReview();
     assert.equal(items.filter(({ kind }) => kind === 'vote').length, projects.length);
-    assert.match(notes('en'), /In progress[^]*Sample tests.*615.*\n.*173.*at least.*840/u);
+    assert.match(notes('en'), /In progress[^]*Sample tests.*\n.*Baseline.*173.*Now.*615.*\n.*Target.*at least.*840/u);
     assert.match(notes('ar'), /قيد التنفيذ/u);
     assert.doesNotMatch(notes('en'), /937|EUR/u);
 
@@ -78,5 +78,9 @@ inEachEngine('a review', (place) => {
       second.items.slice(-2).map(({ method }) => method),
       ['sheets', 'approval'],
     );
+
+    await backToStart(desk, running);
+    await desk.seesTextIn(act('show-samples'), '3');
+    await seesCount(desk, act('compare'), 0);
   });
 });

@@ -15,7 +15,7 @@ import { ProgressPanel } from '../plan/progress_panel.jsx';
 import { STATUSES, statusText } from '../projects/progress.js';
 import { JointReportButton } from './joint_report_button.jsx';
 import { ProjectRow } from './project_row.jsx';
-import { amountsOf, filterRows, rowsOf, totalsOf } from './project_rows.js';
+import { amountsOf, countedWorkshops, filterRows, rowsOf, totalsOf } from './project_rows.js';
 import { Targets } from './targets.jsx';
 import { downloadWorkbook } from './workbook.js';
 
@@ -24,6 +24,15 @@ import { downloadWorkbook } from './workbook.js';
 /** @typedef {import('./project_rows.js').Filter} Filter */
 
 const PAGE_ROWS = 50;
+
+/** Whether the address asks for the Progress form. The request is removed, so that the form opens once. */
+function takeProgressRequest() {
+  const url = new URL(location.href);
+  if (url.searchParams.get('section') !== 'progress') return false;
+  url.searchParams.delete('section');
+  history.replaceState(history.state, '', url);
+  return true;
+}
 
 /**
  * @param {object} props
@@ -38,19 +47,20 @@ const PAGE_ROWS = 50;
 export function ProjectsPage({ api, only, workspaces, place, onChooseWorkshop, accessTo, onLoad }) {
   const i18n = useI18n(),
     { t } = i18n;
-  const [all, setAll] = useState(/** @type {ProjectList[] | null} */ (null));
+  const [lists, setLists] = useState(/** @type {import('./project_rows.js').ProjectLists | null} */ (null)),
+    { workshops: all, today = '' } = lists ?? {};
   const [problem, setProblem] = useState('');
   const [filter, setFilter] = useState({ query: '', status: '', year: '' });
   const [count, setCount] = useState(PAGE_ROWS);
   const reload = useCallback(async () => {
     try {
-      const workshops = await api.projects.list(only);
-      setAll(workshops);
+      const loaded = await api.projects.list(only);
+      setLists(loaded);
       setProblem('');
-      onLoad?.(workshops);
+      onLoad?.(loaded.workshops);
     } catch (error) {
       const { message, reason } = /** @type {import('../start/admin_api.js').ApiError} */ (error);
-      if (reason === 'wrong-key') setAll(null);
+      if (reason === 'wrong-key') setLists(null);
       setProblem(
         reason === 'wrong-key' && only ? i18n.t('ended_wrong_key') : reason ? message : i18n.t('projects_stale'),
       );
@@ -67,9 +77,8 @@ export function ProjectsPage({ api, only, workspaces, place, onChooseWorkshop, a
     () => in_workspace.filter(({ code }) => !place.workshop || code === place.workshop),
     [in_workspace, place.workshop],
   );
-  const every_row = useMemo(() => rowsOf(workshops, Date.now()), [workshops]),
+  const every_row = useMemo(() => rowsOf(workshops, today), [workshops, today]),
     rows = useMemo(() => filterRows(every_row, filter), [every_row, filter]);
-  if (!all) return <ErrorText>{problem}</ErrorText>;
 
   /** @param {ProjectList} workshop @param {string} [focus] a project's id in the register */
   function openProgress({ code, title, archived }, focus) {
@@ -81,13 +90,20 @@ export function ProjectsPage({ api, only, workspaces, place, onChooseWorkshop, a
       </Dialog>
     ));
   }
+  useEffect(() => {
+    if (only && all?.[0] && takeProgressRequest()) openProgress(all[0]);
+  });
+  if (!all) return <ErrorText>{problem}</ErrorText>;
+
   const single = workshops.length === 1 && (every_row.length > 0 || only) ? workshops[0] : null,
     is_filtered = Object.values(filter).some((value) => value.trim()),
     origin = {
       workspaces: workspaces.length > 1 && !place.workspace ? workspaces : null,
       has_workshop: workshops.length > 1,
     };
-  const download = () => downloadWorkbook(i18n, rows, workspaces).catch(() => setProblem(t('download_failed')));
+  const counted = new Set(countedWorkshops(workshops)),
+    counted_rows = rows.filter(({ workshop }) => counted.has(workshop));
+  const download = () => downloadWorkbook(i18n, counted_rows, workspaces).catch(() => setProblem(t('download_failed')));
   const headings = [
     'projects_project',
     'projects_lead',
@@ -104,7 +120,10 @@ export function ProjectsPage({ api, only, workspaces, place, onChooseWorkshop, a
         .map(({ code, title }) => (
           <Note key={code} class="start-warning" text={t('projects_unavailable', { title: i18n.pick(title).text })} />
         ))}
-      {every_row.length > 0 && <Totals rows={rows} amounts={is_filtered ? rows.map(amountsOf) : workshops} />}
+      {every_row.length > 0 && (
+        <Totals rows={counted_rows} amounts={is_filtered ? counted_rows.map(amountsOf) : [...counted]} />
+      )}
+      <Note data-part="without-sample" text={counted_rows.length < rows.length && t('projects_without_sample')} />
       {(every_row.length > 0 || place.workshop !== '') && (
         <div class="row tracking-filters">
           <Filters rows={every_row} filter={filter} onChange={(part) => setFilter({ ...filter, ...part })} />
@@ -122,7 +141,7 @@ export function ProjectsPage({ api, only, workspaces, place, onChooseWorkshop, a
             act="download-projects"
             label={t('projects_download')}
             icon="save"
-            off={rows.length === 0}
+            off={counted_rows.length === 0}
             run={download}
           />
           {!only && !place.workshop && (
@@ -155,11 +174,6 @@ export function ProjectsPage({ api, only, workspaces, place, onChooseWorkshop, a
           label={t('start_show_more', { count: rows.length - count })}
           run={() => setCount(count + 4 * PAGE_ROWS)}
         />
-      )}
-      {single && accessTo && (
-        <div class="row">
-          <Button act="open-progress" label={t('projects_progress')} icon="clock" run={() => openProgress(single)} />
-        </div>
       )}
       {single && <Targets key={single.code} api={api} workshop={single} />}
     </section>
@@ -234,7 +248,7 @@ function Totals({ rows, amounts }) {
   const counts = /** @type {const} */ ([
     ['all', t('projects'), rows.length],
     ['done', statusText(i18n, 'done'), countOf(({ project }) => project.status === 'done')],
-    ['overdue', t('track_overdue'), countOf((row) => row.is_overdue)],
+    ['overdue', t('track_overdue'), countOf(({ delay }) => delay === 'overdue')],
   ]);
   return (
     <dl class="tracking-totals">
