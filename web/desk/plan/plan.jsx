@@ -85,7 +85,7 @@ function Editor() {
             aria-current={id === current.id || undefined}
             onClick={() => setChosen(id)}
           >
-            {title}
+            <span data-act={id === 'progress' ? 'plan-progress' : undefined}>{title}</span>
             {stuck.includes(id) && <b class="wrong"> {t('strategy_not_saved')}</b>}
           </button>
         ))}

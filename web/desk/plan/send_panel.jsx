@@ -134,7 +134,6 @@ export function SendPanel({ onOpen }) {
         />
       )}
       {!register.version && <Button act="open-approval" label={t('strategy_approve')} run={() => onOpen('versions')} />}
-      <Button act="plan-progress" label={t('track_plan')} icon="clock" tone="quiet" run={() => onOpen('progress')} />
       <FundingSummary of={register.totals} />
       <Gaps gaps={gaps.slice(main.length)} note={t('strategy_gaps_about')} onOpen={onOpen} />
       {gaps.length === 0 && <Note text={t('strategy_no_gaps')} />}
