@@ -77,7 +77,12 @@ inEachEngine(
         await savesPeriod(first);
         await closesProgress(first);
       }
-      await changesNews(() => first.page.type('[data-field="news-fr"]', 'Appareil reçu'));
+      await backToConsole(second);
+      await second.click('[data-act="console-menu"]');
+      await second.click('[data-act="translations"]');
+      await second.fills('[data-text="text_news"] textarea[lang="fr"]', 'Appareil reçu');
+      await second.click('dialog[open] [data-act="done"]');
+      await until('the translation is saved', async () => (await timelineOf(t, running))[0][2]);
       assert.deepEqual(await timelineOf(t, running), [['in-progress', 'وصل الجهاز', { fr: 'Appareil reçu' }]]);
       await first.setsLanguage('fr');
       await seesNews('Appareil reçu');

@@ -251,7 +251,7 @@ inEachEngine('the Plan mode', (place) => {
     await desk.seesTextIn('[data-report] [data-part="withdrawn"]', 'Issued too early');
   });
 
-  test('the languages of the documents and of the writing are kept', async (t) => {
+  test('the language of the documents is kept, and Translations lists what the strategy lacks in it', async (t) => {
     const day = await StrategyDay.open(t);
     await day.whole();
     const desk = await editor(t, day),
@@ -273,11 +273,41 @@ inEachEngine('the Plan mode', (place) => {
     assert.equal(cells.filter((one) => one === 'fr').length, before);
     assert.ok(cells.includes('Un cuir reconnu'));
     await desk.click('dialog[open] [data-act="done"]');
-    await desk.picks('[data-field="plan-language"]', 'fr');
-    await until('the vision counts as French', async () => (await missing()) === before - 1);
     await desk.page.reload();
     await desk.switchesTo('results');
     assert.equal(await desk.valueIn('[data-field="document-language"]'), 'fr');
+  });
+
+  test('Progress counts the untranslated texts of its report, and Translations takes them', async (t) => {
+    const day = await StrategyDay.open(t),
+      [narrative, news] = ['بدأ العمل في موعده', 'وصل الجهاز'],
+      warning = '[data-part="untranslated"]';
+    await day.whole();
+    const desk = await editor(t, day),
+      missing = async () =>
+        Number(/\d+/u.exec(await desk.page.eval((where) => document.querySelector(where)?.textContent, warning)));
+    await opensSection(desk, 'progress');
+    await desk.picks('[data-field="document-language"]', 'en');
+    await seesCount(desk, warning, 1);
+    const before = await missing();
+    await entersPeriod(desk, { narrative, projects: { 1.1: { status: 'in-progress', news } } });
+    await desk.fills('[data-field="report-from"]', '2025-01-01');
+    await desk.click('[data-act="issue-report"]');
+    await desk.seesTextIn('dialog[open]', `would print untranslated: ${before + 2}.`);
+    await desk.click('dialog[open] [data-act="report-translations"]');
+    await seesCount(desk, '.texts[data-complete]', 1);
+    for (const [kind, words] of Object.entries({ text_plan: 'Work began on time', text_news: 'The device arrived' })) {
+      await desk.fills(`[data-text="${kind}"] textarea[lang="en"]`, words);
+      await desk.page.eval(() => document.activeElement.blur());
+    }
+    await desk.click('dialog[open] [data-act="done"]');
+    await until('both count as translated', async () => (await missing()) === before);
+    assert.equal((await registerOf(day)).objectives[0].projects[0].updates[0].news.en, 'The device arrived');
+
+    await desk.page.eval(() => location.assign(`?view=projects${location.hash}`));
+    await desk.click('[data-act="open-progress"]');
+    await desk.click('[data-act="report-translations"]');
+    await seesCount(desk, '.texts[data-complete]', 1);
   });
 
   test('neither a reload, a stopped server nor a second editor loses a text', async (t) => {

@@ -11,6 +11,7 @@ import { createPlanStore } from './store.js';
  * @typedef {object} Plan
  * @property {import('./store.js').PlanStore} store
  * @property {import('../../shared/register_types.d.ts').Register} register
+ * @property {import('../start/admin_api.js').Access} access
  * @property {string} lang of the documents
  * @property {(lang: string) => void} setLang
  * @property {(path: string, name: string) => Promise<void>} download a Word file in that language

@@ -5,6 +5,7 @@ import { useDesk } from '../components/context.js';
 import { Note } from '../components/text.jsx';
 import { planStoreOf, usePlan } from './context.js';
 import { Heading } from './heading.jsx';
+import { useKnownTranslations } from './missing_translations.jsx';
 import { isProgress } from './period.js';
 import { ProgressForm } from './progress.jsx';
 import { PlanProvider } from './provider.jsx';
@@ -62,6 +63,7 @@ function Editor() {
     plan = usePlan(),
     [chosen, setChosen] = useState(() => new URLSearchParams(location.search).get('section') ?? STRATEGY),
     sections = sectionsOf(plan, setChosen);
+  useKnownTranslations();
   // A project that has just left the plan waits under its objective.
   const parent = plan.register.objectives.find(({ projects }) => projects.some(({ id }) => id === chosen)),
     current =

@@ -2,7 +2,6 @@
 
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { costText, dateText } from '../../shared/answers.js';
-import { languageName } from '../../shared/language_choice.js';
 import { Button, ButtonRow } from '../components/button.jsx';
 import { joinFacts } from '../components/format.js';
 import { Chip, Note } from '../components/text.jsx';
@@ -20,7 +19,7 @@ const statusOptions = (i18n) => STATUSES.map((one) => [one, statusText(i18n, one
 
 /** @param {{subject: string, update: Omit<Update, 'status'>, is_current: boolean, onSave: () => void}} props the form itself has the fields of the current one */
 function SavedUpdate({ subject, update: { key, day, news }, is_current, onSave }) {
-  const { t, i18n, store, register } = usePlan(),
+  const { t, i18n, store } = usePlan(),
     at = { subject, key },
     hold = 'correction',
     has_news = !!news && !!store.valueAt({ ...at, field: 'news' }),
@@ -54,19 +53,6 @@ function SavedUpdate({ subject, update: { key, day, news }, is_current, onSave }
           />
         </>
       )}
-      {has_news &&
-        register.languages.length > 1 &&
-        register.languages.map((lang) => (
-          <PlanField
-            key={lang}
-            at={{ subject, field: 'news_translation', key: `${key}/${lang}` }}
-            name={`news-${lang}`}
-            type="news"
-            label={languageName(lang)}
-            placeholder={news?.[lang]}
-            hold={hold}
-          />
-        ))}
       <ButtonRow
         list={[
           { act: 'news-save', label: t('save'), run: onSave },

@@ -30,5 +30,7 @@ export function PlanProvider({ store, access, as: Tag, children }) {
       `${path}&lang=${lang}`,
       `-${name}-${lang}.${path.split(/[.?]/u)[1]}`,
     );
-  return <PlanContext.Provider value={{ store, register, lang, setLang, download }}>{children}</PlanContext.Provider>;
+  return (
+    <PlanContext.Provider value={{ store, register, access, lang, setLang, download }}>{children}</PlanContext.Provider>
+  );
 }

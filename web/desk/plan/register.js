@@ -4,6 +4,7 @@
 /** @typedef {Omit<Change, 'value'>} Place a field of the register */
 /** @typedef {Pick<Change, 'subject' | 'indicator' | 'funding'>} Row */
 /** @typedef {Strategy | Objective | Project} Owner */
+/** @typedef {{subject: string, key: string, text: Text}} News */
 
 export const STRATEGY = 'strategy';
 /** A project's indicator with this id is named by the working group's answer. It is also the id of a first target. */
@@ -63,29 +64,37 @@ export const indicatorsOf = (register) =>
     owner.indicators.filter(({ name }) => Object.values(name).some(Boolean)).map((indicator) => ({ owner, indicator })),
   );
 
-/** The language in which the organisers write. @param {Register} register */
+/** The language in which the organisers write, if an earlier release recorded it. @param {Register} register */
 export const writingLanguage = ({ fields }) => fields.find(({ field }) => field === 'language')?.value ?? '';
 
-/** Documents translate a text paragraph by paragraph, without list marks. @param {Register} register @returns {string[]} */
-export function printedTexts({ fields, objectives, detached, revisions, versions, reports, decisions }) {
+/** Documents translate a text paragraph by paragraph, without list marks. @param {Register} register @returns {(string | Text)[]} */
+export function printedTexts({ fields, detached, revisions, versions, reports, decisions }) {
   const removed = fields.filter(({ field, value }) => field === 'removed' && value === 'on');
   // An approved version may still print what has left the plan.
   const isPrinted = (/** @type {Row} */ row) =>
     versions.length > 0 || !(detached.includes(row.subject) || removed.some((one) => isSameRow(one, row)));
+  const figures = revisions.filter(({ is }) => is !== 'translation').flatMap(({ before, after }) => [before, after]);
+  // An answer of the room keeps the translations that it had when it was approved.
+  const translated = figures.flatMap(({ text }) => (text && Object.keys(text).length > 1 ? text : []));
   const texts = [
     ...fields.filter((one) => PRINTED.includes(one.field) && isPrinted(one)).map(({ value }) => value),
-    ...revisions.flatMap(({ causes }) => causes.map(({ reason }) => reason)),
+    ...figures.flatMap(({ text, words, unit }) => [text && !translated.includes(text) ? text[''] : '', words, unit]),
+    ...revisions.flatMap(({ causes }) => causes.flatMap(({ reason, decided_by }) => [reason, decided_by])),
     ...decisions.flatMap(({ reason, decision }) => [reason, ...PRINTED.map((field) => decision.answers?.[field])]),
     ...versions.map(({ body }) => body),
-    ...[...versions, ...reports].map(({ withdrawn }) => withdrawn?.reason),
+    ...[...versions, ...reports, ...decisions].map(({ withdrawn }) => withdrawn?.reason),
   ];
   const paragraphs = texts.flatMap((text) => text?.split('\n') ?? []);
-  // The news of a working group's project is listed with its answers.
-  const news = objectives
-    .flatMap(({ projects }) => projects.filter(({ origin }) => origin !== 'working-group'))
-    .flatMap(({ updates }) => updates.map((update) => update.news?.[''] ?? ''));
-  return [...new Set([...paragraphs.map((line) => line.replace(/^ *(?:[-*•] +)?/u, '')), ...news].filter(Boolean))];
+  return [...translated, ...new Set(paragraphs.map((line) => line.replace(/^ *(?:[-*•] +)?/u, '')).filter(Boolean))];
 }
+
+/** @param {Register} register @returns {News[]} of all projects */
+export const newsOf = ({ objectives }) =>
+  objectives
+    .flatMap(({ projects }) => projects)
+    .flatMap(({ id: subject, updates }) =>
+      updates.flatMap(({ key, news }) => (news ? { subject, key, text: news } : [])),
+    );
 
 /**
  * The number of the approved version, if the plan has had no edit and no progress since.

@@ -12,11 +12,15 @@ import { usePlan, useTask } from './context.js';
 import { Differences } from './differences.jsx';
 import { DayField, FIRST_DAY } from './forms.jsx';
 import { IssuedList } from './issued.jsx';
+import { UntranslatedReport, useUntranslated } from './missing_translations.jsx';
 import { missingFromReport, reportToReplace } from './period.js';
 import { plannedProjects } from './register.js';
 import { titleOf } from './wording.js';
 
 /** @import {Register} from '../../shared/register_types.d.ts' */
+
+/** @param {string} date */
+const previewPath = (date, from = '') => `progress.docx?date=${date}${from && `&from=${from}`}`;
 
 /** @param {I18n} i18n @param {Register} today @param {Register} dated */
 const omissions = (i18n, today, dated) =>
@@ -36,6 +40,11 @@ export function Reporting({ date, dated, save, proposeDate }) {
     period = dated?.period,
     number = register.reports.length + 1,
     languages = offeredLanguages(register.languages);
+  const can_translate = register.languages.length > 1 && register.languages.includes(lang),
+    untranslated = useUntranslated(
+      can_translate ? `${previewPath(date, chosen_from)}&lang=${lang}` : '',
+      register.plan_entry,
+    );
 
   /** @param {boolean} is_required @returns {Promise<string>} the first day of the period */
   async function prepare(is_required) {
@@ -46,17 +55,19 @@ export function Reporting({ date, dated, save, proposeDate }) {
   }
   async function preview() {
     const from = await prepare(false);
-    await download(`progress.docx?date=${date}${from && `&from=${from}`}`, `progress-${date}`);
+    await download(previewPath(date, from), `progress-${date}`);
   }
   async function issue() {
     const from = await prepare(true),
       twin = register.reports.find(({ to, withdrawn }) => to === date && !withdrawn);
     if (store.drafts().some(({ hold }) => hold === 'revision')) throw new Error(t('strategy_save_first'));
+    const count = (await untranslated.refresh()).length;
     const sentences = [
       t('strategy_issue_about', { from: dateText(i18n, from), to: dateText(i18n, date) }),
       twin && t('strategy_issue_twice', { number: twin.number }),
       !register.version && t('strategy_issue_unapproved'),
       ...omissions(i18n, store.register() ?? register, await store.read(`date=${date}`)),
+      count > 0 && t('strategy_report_untranslated', { count }),
     ];
     confirmDialog(
       { i18n },
@@ -64,6 +75,9 @@ export function Reporting({ date, dated, save, proposeDate }) {
         name: 'issue-report',
         title: t('strategy_issue', { number }),
         text: sentences.filter(Boolean).join(' '),
+        actions: [
+          count > 0 && { act: 'report-translations', label: t('translations'), run: () => void untranslated.open() },
+        ],
         run: () => run(() => store.perform({ issue: { number, from, to: date } }).then(() => setFrom(null))),
       },
     );
@@ -72,6 +86,7 @@ export function Reporting({ date, dated, save, proposeDate }) {
     <>
       <h3>{t('strategy_report')}</h3>
       {dated && omissions(i18n, register, dated).map((text) => <Note key={text} class="warning" text={text} />)}
+      <UntranslatedReport {...untranslated} />
       <div class="row plan-inline">
         <DayField
           name="report-from"

@@ -3,13 +3,11 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { showInFrame } from '../../records/print_report.js';
 import { offeredLanguages, wordingNote } from '../../records/wording_note.js';
-import { languageName } from '../../shared/language_choice.js';
 import { inDigits } from '../../shared/numbers.js';
 import { Button } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { Dialog, showDialog } from '../components/dialog.jsx';
 import { DocumentLanguage } from '../components/document_language.jsx';
-import { SelectField } from '../components/fields.jsx';
 import { Note } from '../components/text.jsx';
 import { HeadCount } from '../results/head_count.jsx';
 import { usePlan } from './context.js';
@@ -18,7 +16,6 @@ import { FundingSummary } from './funding.jsx';
 import { MAIN_GAPS, gapsOf } from './gaps.js';
 import { MissingTranslations } from './missing_translations.jsx';
 import { isProgress } from './period.js';
-import { STRATEGY } from './register.js';
 
 /** @param {{html: string}} props */
 function PreviewDialog({ html }) {
@@ -124,15 +121,6 @@ export function SendPanel({ onOpen }) {
       {languages.length > 1 && <MissingTranslations />}
       <Gaps gaps={main} note={t('strategy_gaps_main')} onOpen={onOpen} />
       <HeadCount />
-      {languages.length > 1 && (
-        <SelectField
-          name="plan-language"
-          label={t('strategy_language')}
-          value={store.valueAt({ subject: STRATEGY, field: 'language' }) ?? ''}
-          options={['', ...languages].map((one) => [one, one ? languageName(one) : t('strategy_language_unset')])}
-          onChange={(one) => store.set({ subject: STRATEGY, field: 'language', value: one })}
-        />
-      )}
       {!register.version && <Button act="open-approval" label={t('strategy_approve')} run={() => onOpen('versions')} />}
       <FundingSummary of={register.totals} />
       <Gaps gaps={gaps.slice(main.length)} note={t('strategy_gaps_about')} onOpen={onOpen} />

@@ -13,6 +13,7 @@ import { ownerOf, wordingOf } from './printed.js';
 const COMMAND_BYTES_MAX = 40_000;
 const TEXT_BYTES_MAX = 4000;
 const ANSWER_BYTES_MAX = 720;
+const NEWS_LENGTH_MAX = 240;
 
 /** @param {string} text */
 const bytesOf = (text) => new TextEncoder().encode(text).length;
@@ -21,6 +22,7 @@ const bytesOf = (text) => new TextEncoder().encode(text).length;
 export function problemOf({ row, lang, words }) {
   if (row.fixed.includes(lang)) return 'texts_fixed';
   if (lang === row.original && words === '') return 'texts_original_needed';
+  if (row.news && [...words].length > NEWS_LENGTH_MAX) return 'texts_too_long';
   return bytesOf(words) > (row.project ? ANSWER_BYTES_MAX : TEXT_BYTES_MAX) ? 'texts_too_long' : undefined;
 }
 
@@ -95,6 +97,14 @@ function projectCommands(edits) {
   return [...commands.values()];
 }
 
+/** The projector and the projects page read the translations of news from the register. @param {State} state @param {Edit[]} edits @returns {Act[]} */
+const newsCommands = (state, edits) =>
+  edits.flatMap(({ row: { news }, lang, words }) => {
+    if (!news) return [];
+    const at = { subject: news.subject, field: 'news_translation', key: `${news.key}/${lang}` };
+    return { do: 'register', base: state.entry, set: { changes: [{ ...at, value: words.replace(/\s+/gu, ' ') }] } };
+  });
+
 /** @param {State} state @param {Edit[]} edits @returns {Act[]} */
 function externalCommands({ workshop }, edits) {
   const known = new Map(Object.entries(workshop?.translations ?? {}));
@@ -134,9 +144,28 @@ export function commandsFor(state, rows, wanted) {
       ),
     ),
     ...projectCommands(edits),
+    ...newsCommands(state, edits),
     ...externalCommands(
       state,
       edits.filter(({ row }) => row.is_external),
     ),
   ];
+}
+
+/**
+ * Gives each text of the plan the translations that the same words have elsewhere, as the lead of a working group's project may.
+ * Documents do not look for them there.
+ * @param {State} state @param {Row[]} rows @returns {Act[]}
+ */
+export function commandsToReuse(state, rows) {
+  const edits = rows
+    .filter(({ label }) => label === 'text_plan')
+    .flatMap((row) =>
+      rows
+        .filter((other) => wordingOf(other) === wordingOf(row))
+        .flatMap((other) => Object.entries(other.current).filter(([lang]) => lang !== other.original))
+        .filter(([lang]) => !(lang in row.current))
+        .map(([lang, words]) => ({ row, lang, words })),
+    );
+  return externalCommands(state, edits);
 }

@@ -20,11 +20,19 @@ import { outdatedOf, textsOf, wordingsOf } from './outdated.js';
  * @property {string[]} fixed the languages that cannot be changed here
  * @property {string} [path] in its item or the workshop, if it is on the agenda
  * @property {{round: number, option: string, answer: string}} [project] whose answer it is
+ * @property {{subject: string, key: string}} [news] the update of a project whose news it is
  * @property {boolean} [is_external] its translations are in the workshop's `translations`, which only documents use
  * @property {boolean} [can_be_carried] it may return as an option of a later vote
  * @property {boolean} [is_copy] an earlier row reads the same in every language, and is translated in its place
  */
-/** @typedef {{tallies: import('../../shared/wire.js').Tally[], questions: {text: string, state: string}[], plan?: string[], plan_language?: string}} Written what the console's state has only in part */
+/**
+ * @typedef {object} Written what the console's state has only in part
+ * @property {import('../../shared/wire.js').Tally[]} tallies
+ * @property {{text: string, state: string}[]} questions
+ * @property {(string | ByLanguage)[]} [plan] the plan's texts. Among translations, the original has the language ''
+ * @property {import('../plan/register.js').News[]} [news]
+ * @property {string} [plan_language] the language in which the organisers probably write
+ */
 
 /** The catalogue key that names a text, by the last named step of its path. @type {Record<string, string>} */
 const LABELS = {
@@ -107,9 +115,9 @@ function projectRows(state, { id: item, rounds = [] }) {
   const all = state.workshop?.languages ?? [];
   return rounds.flatMap(({ round }) =>
     Object.keys(state.projects[`${item}/${round}`] ?? {}).flatMap((option) => {
-      const { answers, hidden, timeline } = projectAt(state, { item, round, project: option });
+      const { answers, hidden } = projectAt(state, { item, round, project: option });
       if (hidden) return [];
-      const rows = answers
+      return answers
         .filter((one) => FREE_ANSWERS.includes(one.name) && one.text && !one.hidden)
         .map(({ name: answer, text, translations }) => {
           const untranslated = all.filter((lang) => !(lang in translations)),
@@ -119,23 +127,14 @@ function projectRows(state, { id: item, rounds = [] }) {
             label: answer === 'what' ? 'project_what' : `plan_${answer}`,
             ...{
               original,
-              current: { ...translations, [original]: text },
+              // Documents fall back on the workshop's translation of the same words.
+              current: { ...own(state.workshop?.translations ?? {}, text), ...translations, [original]: text },
               outdated: {},
               fixed: [original],
               can_be_carried: true,
             },
           };
         });
-      const news = timeline.flatMap(({ news: text, translations }) => {
-        if (!text) return [];
-        const row = writtenRow(state, item, 'text_news', text);
-        return {
-          ...row,
-          current: { ...row.current, ...translations },
-          fixed: [...row.fixed, ...Object.keys(translations ?? {})],
-        };
-      });
-      return [...rows, ...news];
     }),
   );
 }
@@ -155,12 +154,29 @@ function resultRows(state, { id, form, rounds = [] }, { tallies }) {
   ];
 }
 
-/** @param {State} state @param {string[]} texts that the organisers added to the plan @param {string} [lang] that they write in @returns {Row[]} */
-export function planRows(state, texts, lang = '') {
+/**
+ * A text of the plan states no language. Its script decides, and then the likely language, unless the text is translated into that.
+ * @param {State} state @param {string} label @param {string | ByLanguage} text @param {string} [likely_language] @returns {Row}
+ */
+function planRow(state, label, text, likely_language) {
+  const { '': wording, ...translations } = typeof text === 'string' ? { '': text } : text;
+  if (wording === undefined) return writtenRow(state, '', label, translations);
   const all = state.workshop?.languages ?? [],
-    near = all.filter((one) => one === lang);
-  return texts.map((text) => writtenRow(state, '', 'text_plan', byLanguage(text, all, near)));
+    known = { ...translations, ...own(state.workshop?.translations ?? {}, wording) },
+    candidates = [...all.filter((lang) => lang === likely_language), ...all].filter((lang) => !(lang in known)),
+    row = writtenRow(state, '', label, byLanguage(wording, all, candidates));
+  return { ...row, current: { ...translations, ...row.current } };
 }
+
+/** @param {State} state @param {Written} written @returns {Row[]} */
+const planRows = (state, { plan = [], news = [], plan_language }) => [
+  ...plan.map((text) => planRow(state, 'text_plan', text, plan_language)),
+  ...news.map(({ subject, key, text }) => ({
+    ...planRow(state, 'text_news', text, plan_language),
+    key: `/text_news/${subject}/${key}`,
+    news: { subject, key },
+  })),
+];
 
 /** @param {State} state @param {Written} [written] @returns {Row[]} in the agenda's order */
 export function printedRows(state, written = { tallies: [], questions: [] }) {
@@ -168,7 +184,7 @@ export function printedRows(state, written = { tallies: [], questions: [] }) {
     questions = written.questions.filter((one) => one.state === 'approved' || one.state === 'answered');
   const rows = [
     ...agendaRows(state, ''),
-    ...planRows(state, written.plan ?? [], written.plan_language),
+    ...planRows(state, written),
     ...questions.map(({ text }) => writtenRow(state, '', 'text_question', text)),
     ...itemsInOrder(state).flatMap((item) => [
       ...agendaRows(state, item.id),

@@ -11,13 +11,11 @@ import { FileButton } from '../components/file_button.jsx';
 import { joinFacts } from '../components/format.js';
 import { TableHead } from '../components/table.jsx';
 import { ErrorText, UserText } from '../components/text.jsx';
-import { printedTexts, writingLanguage } from '../plan/register.js';
 import { isLocked } from '../prepare/undo.js';
-import { fetchQuestions } from '../questions/question_list.js';
-import { callApi, createAdminApi } from '../start/admin_api.js';
 import { commandsFor, problemOf } from './edits.js';
 import { lacks, printedRows } from './printed.js';
 import { openSheet, saveSheet } from './sheet_dialog.jsx';
+import { fetchWritten } from './written.js';
 
 /** @typedef {import('./printed.js').Row} Row */
 /** @typedef {{only_outdated?: boolean, only_missing?: string[], only_rows?: Set<string>, item?: string}} Start `only_missing`: languages; `only_rows`: the keys of the rows that count as missing; `item` is scrolled to */
@@ -26,22 +24,6 @@ import { openSheet, saveSheet } from './sheet_dialog.jsx';
 export function openTranslations(desk, start = {}) {
   void desk.editor.flush();
   showDialog(desk, () => <TranslationTable {...start} />);
-}
-
-/** @param {Desk} desk @returns {Promise<import('./printed.js').Written>} */
-export async function fetchWritten({ i18n, code, key }) {
-  const { tallies } = await (await callApi(i18n, key, `/workshops/${code}/comparison.json`)).json();
-  const { read } = createAdminApi(i18n, key).register,
-    register = await read(code);
-  // A later version prints the reasons for its changes to the one before.
-  for (const { number } of register.versions.slice(1))
-    register.revisions.push(...(await read(code, `version=${number}`)).revisions);
-  return {
-    tallies,
-    questions: await fetchQuestions(i18n, { code, key }),
-    plan: printedTexts(register),
-    plan_language: writingLanguage(register),
-  };
 }
 
 /** @param {Start} props */

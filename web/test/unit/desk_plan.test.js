@@ -2,8 +2,11 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 
+import { strToU8, zipSync } from 'fflate';
+
 import { SCHEMA_FILE, TYPES_FILE, registerTypes } from '../../build/register_types.mjs';
-import { printedTexts, textIn, unchangedVersion } from '../../desk/plan/register.js';
+import { textOfWordFile } from '../../desk/plan/document_text.js';
+import { newsOf, printedTexts, textIn, unchangedVersion } from '../../desk/plan/register.js';
 import { figureInSameUnit, readAsSameUnit, readTarget } from '../../desk/plan/typed_target.js';
 import { readTyped, typedNumber } from '../../desk/plan/typed_value.js';
 import { numberText } from '../../desk/plan/wording.js';
@@ -32,7 +35,7 @@ test('each printed paragraph is translated once, without its list mark, and figu
   const values = { risks: '- One\n\n• Two', note: 'One', start: '2027-01', target: '5', target_words: 'Certified' },
     fields = Object.entries(values).map(([field, value]) => ({ subject: 'a', field, value })),
     history = {
-      revisions: [{ causes: [{ reason: 'Late' }] }],
+      revisions: [{ before: {}, after: {}, causes: [{ reason: 'Late' }] }],
       versions: [{ body: 'Board' }],
       decisions: [],
       reports: [],
@@ -46,11 +49,32 @@ test('each printed paragraph is translated once, without its list mark, and figu
   ]);
 });
 
-test('the news of projects that no working group wrote can be translated', () => {
-  const origins = ['working-group', 'budget-vote', 'organisers', 'review'],
-    projects = origins.map((origin) => ({ origin, updates: [{}, { news: { '': origin } }] })),
-    empty = { fields: [], detached: [], revisions: [], versions: [], decisions: [], reports: [] };
-  assert.deepEqual(printedTexts({ ...empty, objectives: [{ projects }] }), origins.slice(1));
+test('the approved wording of a revision and who decided it can be translated, but an earlier translation cannot', () => {
+  const revisions = [
+      { is: 'field', before: { text: { '': 'Ten plants' } }, after: {}, causes: [{ reason: '', decided_by: 'Board' }] },
+      { is: 'field', before: { text: { '': 'Union', fr: 'Syndicat' } }, after: {}, causes: [] },
+      { is: 'target', before: { words: 'Certified' }, after: {}, causes: [] },
+      { is: 'translation', before: { text: { '': 'Dix usines' } }, after: {}, causes: [] },
+    ],
+    decisions = [{ reason: '', decision: {}, withdrawn: { reason: 'Annulled' } }];
+  assert.deepEqual(printedTexts({ fields: [], detached: [], versions: [], reports: [], revisions, decisions }), [
+    { '': 'Union', fr: 'Syndicat' },
+    'Ten plants',
+    'Certified',
+    'Board',
+    'Annulled',
+  ]);
+});
+
+test('the news of every project can be translated', () => {
+  const text = { '': 'Started' },
+    projects = [{ id: 'a', updates: [{ key: '2027-01-01' }, { key: '2027-02-01', news: text }] }];
+  assert.deepEqual(newsOf({ objectives: [{ projects }] }), [{ subject: 'a', key: '2027-02-01', text }]);
+});
+
+test('the text of a Word file keeps a word whole across runs, and parts paragraphs', () => {
+  const xml = '<w:p><w:r><w:t>ISO</w:t></w:r><w:r><w:t>9001</w:t></w:r></w:p><w:p><w:t>R&amp;D</w:t></w:p>';
+  assert.equal(textOfWordFile(zipSync({ 'word/document.xml': strToU8(xml) })), 'ISO9001 R D ');
 });
 
 test('a target gives its number, bound, unit and remark', () => {

@@ -7,7 +7,7 @@ import { strFromU8, unzipSync } from 'fflate';
 
 import { readTable } from '../../desk/files/read_document.js';
 import { writeSpreadsheet } from '../../desk/files/spreadsheets.js';
-import { commandsFor, problemOf } from '../../desk/translations/edits.js';
+import { commandsFor, commandsToReuse, problemOf } from '../../desk/translations/edits.js';
 import { printedRows, wordingOf } from '../../desk/translations/printed.js';
 import { changesIn, headingOf, idOf } from '../../desk/translations/sheet.js';
 import { csvOf } from './spreadsheets.js';
@@ -35,6 +35,47 @@ test('a cell updates, confirms or drops an outdated translation without touching
     assert.deepEqual([what.title, what.outdated], [{ ar: 'جديد', ...(words && { en: words }) }, undefined]);
   }
   assert.equal(problemOf({ row: printedRows(state)[1], lang: 'ar', words: '' }), 'texts_original_needed');
+});
+
+const planWritten = (more) => ({ tallies: [], questions: [], ...more });
+
+test('a translation of news goes to the register as well as to the documents', () => {
+  const state = { ...stateOf([]), entry: 7 },
+    written = planWritten({ news: [{ subject: 'fair', key: '2027-01-01', text: { '': 'بدأ العمل' } }] }),
+    row = printedRows(state, written).find(({ news }) => news),
+    change = { subject: 'fair', field: 'news_translation', key: '2027-01-01/en', value: 'Work began' };
+  assert.deepEqual(saving(state, row.key, 'en', 'Work began', written), [
+    { do: 'register', base: 7, set: { changes: [change] } },
+    { do: 'agenda', what: { translations: { 'بدأ العمل': { en: 'Work began' } } } },
+  ]);
+  assert.equal(problemOf({ row, lang: 'en', words: 'a'.repeat(241) }), 'texts_too_long');
+});
+
+test('a lead that is translated in one place is not asked for in another', () => {
+  const lead = 'الجامعة',
+    tables = vote('t', { method: 'sheets', form: { ballot: 'sheets' }, params: { asks: ['what', 'lead'] }, ...held }),
+    withProject = (translations, workshop) => ({
+      ...stateOf([tables], workshop),
+      projects: { 't/1': { 'a-1': { base: 1, written: { lead }, translations } } },
+    }),
+    known = { [lead]: { en: 'University' } },
+    rowsOf = (state) => printedRows(state, planWritten({ plan: [lead, 'الاتحاد'] }));
+  const in_project = withProject({ lead: known[lead] });
+  assert.deepEqual(commandsToReuse(in_project, rowsOf(in_project)), [{ do: 'agenda', what: { translations: known } }]);
+  const in_plan = withProject({}, { translations: known });
+  assert.equal(rowsOf(in_plan).find(({ project }) => project).current.en, 'University');
+  assert.deepEqual(commandsToReuse(in_plan, rowsOf(in_plan)), []);
+});
+
+test('a text of the plan is in the language of its writer, unless it is translated into that', () => {
+  const originalOf = (plan_language, translations) =>
+    printedRows(
+      stateOf([], { languages: ['ar', 'en', 'fr'], translations }),
+      planWritten({ plan: ['Un cuir reconnu'], plan_language }),
+    ).find(({ label }) => label === 'text_plan').original;
+  assert.equal(originalOf('fr'), 'fr');
+  assert.equal(originalOf('ar'), 'en');
+  assert.equal(originalOf('en', { 'Un cuir reconnu': { en: 'Renowned leather' } }), 'fr');
 });
 
 test('a group that people may have chosen is translated without being renamed', () => {
