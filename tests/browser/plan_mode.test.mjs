@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { wordOf } from '../plan/documents.mjs';
+import { changesOf, record } from '../plan/register.mjs';
 import { StrategyDay } from '../plan/strategy_day.mjs';
 import { until } from '../support/until.mjs';
 import { violationsWherePossible } from './room/axe.mjs';
@@ -249,6 +250,23 @@ inEachEngine('the Plan mode', (place) => {
     await desk.fills('[data-field="withdrawal-reason"]', 'Issued too early');
     await desk.click('[data-act="withdrawal-save"]');
     await desk.seesTextIn('[data-report] [data-part="withdrawn"]', 'Issued too early');
+  });
+
+  test('the first target proposes a name without the figure that the working group wrote', async (t) => {
+    const day = await StrategyDay.open(t),
+      projectOf = async () => (await registerOf(day)).objectives[0].projects[0];
+    await day.whole();
+    await record(day.running, { changes: changesOf({ subject: (await projectOf()).id }, { sign: '60 trainees' }) });
+    const desk = await editor(t, day);
+    await opensSection(desk, '1.1');
+    await fill(desk, 'target', '40');
+    await desk.seesTextIn('[data-part="proposed-name"]', '60 trainees');
+    assert.equal(await desk.valueIn(field('name')), 'Trainees');
+    await hasStatus(desk, 'saved');
+    assert.equal((await projectOf()).indicators[0].name[''], 'Trainees');
+    await fill(desk, 'name', '');
+    await fill(desk, 'target', '45');
+    assert.equal(await desk.valueIn(field('name')), '');
   });
 
   test('the language of the documents is kept, and Translations lists what the strategy lacks in it', async (t) => {

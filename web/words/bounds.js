@@ -15,3 +15,6 @@ export const BOUNDS = [
   ['more-than', '>|(?:more|greater) than|over|above|plus de|más de|[أا]كثر من|[أا]على من', ''],
   ['less-than', '<|(?:less|fewer) than|under|below|moins de|menos de|[أا]قل من|دون', ''],
 ];
+
+/** What follows a percentage and names its whole, as in "60% of members". */
+export const SHARE_OF = 'of(?: the)?|des?|du|del|من';

@@ -3,6 +3,7 @@
 import { useRef, useState } from 'preact/hooks';
 import { ButtonRow } from '../components/button.jsx';
 import { Disclosure } from '../components/fields.jsx';
+import { Note } from '../components/text.jsx';
 import { newId, usePlan } from './context.js';
 import { PlanField, PlanSelect } from './fields.jsx';
 import { FIRST, isSameRow, textIn } from './register.js';
@@ -10,8 +11,9 @@ import { ChangeButton, HeldChanges } from './revision.jsx';
 import { BaselineFromRoom } from './room_baseline.jsx';
 import { Rows } from './rows.jsx';
 import { TargetField } from './target_field.jsx';
+import { nameWithoutFigure } from './typed_target.js';
 import { PERCENT } from './typed_value.js';
-import { keyOf, targetText, whenText } from './wording.js';
+import { isolated, keyOf, targetText, whenText } from './wording.js';
 
 /** @import {Owner, Row} from './register.js' */
 
@@ -23,10 +25,13 @@ const TARGET_FIELDS = ['target', 'target_words', 'target_date'];
 function IndicatorFields({ row, owner }) {
   const { t, i18n, store, register } = usePlan(),
     [opened, setOpened] = useState([FIRST]),
+    [has_proposed, setProposed] = useState(false),
     taken_unit = useRef('');
   const indicator = owner.indicators.find(({ id }) => id === row.indicator),
     { approved, readings = [], kind = 'level', bound = 'at-least' } = indicator ?? {},
-    given = 'sign' in owner && row.indicator === FIRST ? textIn(i18n, owner.sign) : '';
+    sign = 'sign' in owner && row.indicator === FIRST ? owner.sign : undefined,
+    given = textIn(i18n, sign),
+    name_at = /** @type {const} */ ({ ...row, field: 'name' });
   const is_new = !!register.version && !indicator && (!('what' in owner) || !!owner.approved),
     is_revision = is_new || !!indicator?.in_version,
     holdIf = (/** @type {boolean} */ waits) => (waits ? /** @type {const} */ ('revision') : undefined),
@@ -50,10 +55,16 @@ function IndicatorFields({ row, owner }) {
     taken_unit.current = '';
     return replaces_it && /^\p{L}/u.test(text) && !PERCENT.test(text) ? `% ${text}` : text;
   }
+  const has_number = targets.some((key) => store.valueAt({ ...row, field: 'target', key }));
+  /** Beside a target, the figure in the working group's sentence would be printed twice. */
+  function proposeName() {
+    const value = nameWithoutFigure(sign?.[''] ?? '');
+    if (!value || has_proposed || has_number || store.valueAt(name_at)) return;
+    setProposed(true);
+    store.type({ at: name_at, typed: value, label: t('strategy_indicator'), hold }, [{ ...name_at, value }]);
+  }
   // Without a baseline, nothing tells whether higher or lower is better.
-  const asks_bound =
-      !store.valueAt({ ...row, field: 'baseline' }) &&
-      targets.some((key) => store.valueAt({ ...row, field: 'target', key })),
+  const asks_bound = !store.valueAt({ ...row, field: 'baseline' }) && has_number,
     bound_field = (
       <PlanSelect
         at={{ ...row, field: 'bound' }}
@@ -67,13 +78,20 @@ function IndicatorFields({ row, owner }) {
   return (
     <>
       <PlanField
-        at={{ ...row, field: 'name' }}
+        at={name_at}
         type="sentence"
         label={t('strategy_indicator')}
         hold={holdIf(is_new)}
         placeholder={given}
-        hint={given && !store.valueAt({ ...row, field: 'name' }) && t('strategy_given_name')}
-      />
+        hint={given && !store.valueAt(name_at) && t('strategy_given_name')}
+      >
+        <Note
+          class="warning small"
+          role="status"
+          data-part="proposed-name"
+          text={has_proposed && store.valueAt(name_at) && t('strategy_proposed_name', { sentence: isolated(given) })}
+        />
+      </PlanField>
       <div class="plan-grid">
         <TargetField
           {...figure}
@@ -100,6 +118,7 @@ function IndicatorFields({ row, owner }) {
           <TargetField
             {...figure}
             target={key}
+            onNumber={proposeName}
             hint={ifRevised((of) => targetText(i18n, of.targets.find(({ id }) => id === key) ?? {}, of.bound))}
           />
           <PlanField

@@ -15,8 +15,8 @@ import { targetText } from './wording.js';
 /** @import {Bound, Change, Indicator} from '../../shared/register_types.d.ts' */
 /** @import {Place, Row} from './register.js' */
 
-/** @param {{row: Row, target?: string, indicator?: Indicator, hold?: 'revision', hint?: string | false, onUnit: (unit: string) => void}} props without the id of a `target`, it is the baseline */
-export function TargetField({ row, target, indicator, hold, hint, onUnit }) {
+/** @param {{row: Row, target?: string, indicator?: Indicator, hold?: 'revision', hint?: string | false, onUnit: (unit: string) => void, onNumber?: () => void}} props without the id of a `target`, it is the baseline */
+export function TargetField({ row, target, indicator, hold, hint, onUnit, onNumber }) {
   const { t, i18n, store, register } = usePlan(),
     label = t(target ? 'strategy_target' : 'strategy_baseline');
   /** @type {Place[]} */
@@ -68,6 +68,7 @@ export function TargetField({ row, target, indicator, hold, hint, onUnit }) {
     if (meaning.bound) changes.push({ ...bound_at, value: meaning.bound });
     last.current = { typed, unit: '', ...meaning };
     if (meaning.unit) onUnit(meaning.unit);
+    if (meaning.value) onNumber?.();
     const before = describe(
         { value: store.savedAt(at) ?? '', words: store.savedAt(words_at) ?? '' },
         meaning.bound && indicator?.bound,

@@ -2,7 +2,7 @@
 
 import { unitNamedIn } from '../../shared/figure_unit.js';
 import { westernDigits } from '../../shared/numbers.js';
-import { BOUNDS } from '../../words/bounds.js';
+import { BOUNDS, SHARE_OF } from '../../words/bounds.js';
 import { PERCENT, readTyped } from './typed_value.js';
 
 /**
@@ -23,6 +23,11 @@ import { PERCENT, readTyped } from './typed_value.js';
 const NOT_ONE_NUMBER = /^[+±~≈] ?\d|\d ?[%٪]? ?[-–—:/] ?\d|\d ?[%٪]? [\p{L}\p{M} ]+ \d/u;
 /** "30 firms (half led by women)". */
 const WITH_REMARK = /^(.+?)(?: ?\((.+)\)|[,;،؛] (.*\p{L}.*))$/u;
+/** A number that stands by itself, and is neither a year nor that of a standard such as "ISO 9001". */
+const FIGURE = new RegExp(
+  `(^| )(?!(?:19|20)\\d\\d(?!\\d))[%٪]?\\d+(?:[.,٫٬ ]\\d{3}|[.,٫]\\d+)*(?: ?[%٪](?: (?:${SHARE_OF})(?= ))?)?(?= |$)`,
+  'gu',
+);
 
 /** @param {string} text @returns {{rest: string, bound?: Meaning['bound']}} */
 function splitBound(text) {
@@ -96,4 +101,15 @@ export function readAsSameUnit(i18n, typed, register, context) {
 export function figureInSameUnit(i18n, typed, register, unit) {
   const meaning = readAsSameUnit(i18n, typed, register, { units: [unit] });
   return meaning && !meaning.bound && !meaning.words ? { value: meaning.value } : undefined;
+}
+
+/** A name for an indicator: "60 trainees" gives "Trainees". @param {string} sentence @returns {string} '' if it has no figure */
+export function nameWithoutFigure(sentence) {
+  const text = westernDigits(sentence),
+    figure = [...text.matchAll(FIGURE)].find(({ index }) => !/[A-Z]{2}$/u.test(text.slice(0, index)));
+  if (!figure) return '';
+  const { rest } = splitBound(
+    (sentence.slice(0, figure.index) + sentence.slice(figure.index + figure[0].length)).trim(),
+  );
+  return rest.replace(/^\p{Ll}/u, (letter) => letter.toUpperCase());
 }

@@ -7,7 +7,7 @@ import { strToU8, zipSync } from 'fflate';
 import { SCHEMA_FILE, TYPES_FILE, registerTypes } from '../../build/register_types.mjs';
 import { textOfWordFile } from '../../desk/plan/document_text.js';
 import { newsOf, printedTexts, textIn, unchangedVersion } from '../../desk/plan/register.js';
-import { figureInSameUnit, readAsSameUnit, readTarget } from '../../desk/plan/typed_target.js';
+import { figureInSameUnit, nameWithoutFigure, readAsSameUnit, readTarget } from '../../desk/plan/typed_target.js';
 import { readTyped, typedNumber } from '../../desk/plan/typed_value.js';
 import { numberText } from '../../desk/plan/wording.js';
 
@@ -116,6 +116,21 @@ test('a target that is not one number is kept as words, but a mistyped number is
   ])
     assert.ok(target(typed).problem, typed);
   assert.equal(target('30 firms', { units: ['% of firms'] }).problem, 'strategy_other_unit');
+});
+
+test('a proposed name drops the figure of a sentence, but neither a year nor the number of a standard', () => {
+  for (const [sentence, name] of Object.entries({
+    '60 trainees': 'Trainees',
+    '60% of slurry treated': 'Slurry treated',
+    'At least 1,200 visitors by 2028': 'Visitors by 2028',
+    'ISO 9001 for 10 plants': 'ISO 9001 for plants',
+    'معالجة ٦٠٪ من الروبة': 'معالجة الروبة',
+    '40 شركة في الدليل': 'شركة في الدليل',
+    'A laboratory by 2028': '',
+    'A 3D printer': '',
+    60: '',
+  }))
+    assert.equal(nameWithoutFigure(sentence), name, sentence);
 });
 
 test('a percentage does not turn an absolute baseline into one, in either order', () => {
