@@ -9,7 +9,7 @@ import { settle, violations } from './room/axe.mjs';
 import { Desk } from './room/people.mjs';
 import { entersPeriod, savesPeriod } from './room/plan_steps.mjs';
 import { emptyAgenda, savedAgenda, savesDialog } from './room/presenting.mjs';
-import { closesProgress } from './room/projects.mjs';
+import { backToConsole, closesProgress } from './room/projects.mjs';
 import { arrivesInConsole, backToStart, openStartPage, pressesOnRow } from './room/start_page.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
@@ -77,12 +77,15 @@ inEachEngine(
         await savesPeriod(first);
         await closesProgress(first);
       }
+      await closesProgress(second);
+      await day.desk.act('unarchive');
       await backToConsole(second);
       await second.click('[data-act="console-menu"]');
       await second.click('[data-act="translations"]');
       await second.fills('[data-text="text_news"] textarea[lang="fr"]', 'Appareil reçu');
       await second.click('dialog[open] [data-act="done"]');
       await until('the translation is saved', async () => (await timelineOf(t, running))[0][2]);
+      await first.page.reload();
       assert.deepEqual(await timelineOf(t, running), [['in-progress', 'وصل الجهاز', { fr: 'Appareil reçu' }]]);
       await first.setsLanguage('fr');
       await seesNews('Appareil reçu');

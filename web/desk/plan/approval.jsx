@@ -11,6 +11,7 @@ import { DayField, FIRST_DAY, InlineForm, RequiredField } from './forms.jsx';
 import { useOtherPlan } from './other_plan.js';
 import { isProgress } from './period.js';
 import { readTyped, validValue } from './typed_value.js';
+import { sectionTitle } from './wording.js';
 
 /** @param {{onClose?: () => void}} props */
 export function ApprovalForm({ onClose }) {
@@ -58,6 +59,8 @@ export function ApprovalForm({ onClose }) {
   }
   const is_edited_since =
     choice === 'now' && day === null && states.earlier.plan && states.earlier.plan.content !== register.content;
+  const shown = states[choice]?.plan ?? register,
+    overdue = shown.gaps.find(({ name }) => name === 'past_deadline')?.sections ?? [];
   return (
     <InlineForm name="approval" label={t('strategy_approve_number', { number })} onSave={save} onCancel={onClose}>
       <Note text={t('strategy_approve_about')} />
@@ -93,6 +96,16 @@ export function ApprovalForm({ onClose }) {
           <Status data-part="earlier-plan" text={summaryOf(states.earlier)} />
         </div>
       )}
+      <Note
+        class="warning"
+        data-part="past-deadlines"
+        text={
+          overdue.length > 0 &&
+          t('strategy_past_deadlines', {
+            projects: joinFacts(...overdue.map(({ id }) => sectionTitle(i18n, shown, id))),
+          })
+        }
+      />
       <Note class="warning" text={is_edited_since && t('strategy_edited_since')} />
     </InlineForm>
   );

@@ -64,6 +64,14 @@ export const indicatorsOf = (register) =>
     owner.indicators.filter(({ name }) => Object.values(name).some(Boolean)).map((indicator) => ({ owner, indicator })),
   );
 
+/** In the plan's order, but the sections with a main gap come first. @param {Register} register */
+export function gapsBySection(register) {
+  const found = [STRATEGY, ...partsOf(register).map(({ id }) => id), 'governance']
+    .map((id) => ({ id, gaps: register.gaps.filter(({ sections }) => sections.some((one) => one.id === id)) }))
+    .filter(({ gaps }) => gaps.length > 0);
+  return [...found.filter(({ gaps }) => gaps[0].main), ...found.filter(({ gaps }) => !gaps[0].main)];
+}
+
 /** The language in which the organisers write, if an earlier release recorded it. @param {Register} register */
 export const writingLanguage = ({ fields }) => fields.find(({ field }) => field === 'language')?.value ?? '';
 
@@ -75,7 +83,9 @@ export function printedTexts({ fields, detached, revisions, versions, reports, d
     versions.length > 0 || !(detached.includes(row.subject) || removed.some((one) => isSameRow(one, row)));
   const figures = revisions.filter(({ is }) => is !== 'translation').flatMap(({ before, after }) => [before, after]);
   // An answer of the room keeps the translations that it had when it was approved.
-  const translated = figures.flatMap(({ text }) => (text && Object.keys(text).length > 1 ? text : []));
+  const translated = figures.flatMap(({ text }) =>
+    text && Object.keys(text).length > 1 && !text['']?.includes('\n') ? text : [],
+  );
   const texts = [
     ...fields.filter((one) => PRINTED.includes(one.field) && isPrinted(one)).map(({ value }) => value),
     ...figures.flatMap(({ text, words, unit }) => [text && !translated.includes(text) ? text[''] : '', words, unit]),

@@ -3,7 +3,6 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { showInFrame } from '../../records/print_report.js';
 import { offeredLanguages, wordingNote } from '../../records/wording_note.js';
-import { inDigits } from '../../shared/numbers.js';
 import { Button } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { Dialog, showDialog } from '../components/dialog.jsx';
@@ -13,7 +12,7 @@ import { HeadCount } from '../results/head_count.jsx';
 import { usePlan } from './context.js';
 import { consoleDownloads } from './downloads.js';
 import { FundingSummary } from './funding.jsx';
-import { MAIN_GAPS, gapsOf } from './gaps.js';
+import { Gaps } from './gaps.jsx';
 import { MissingTranslations } from './missing_translations.jsx';
 import { isProgress } from './period.js';
 
@@ -40,29 +39,6 @@ function PreviewDialog({ html }) {
   );
 }
 
-/** @param {{gaps: import('./gaps.js').Gap[], note: string, onOpen: (target: string) => void}} props */
-function Gaps({ gaps, note, onOpen }) {
-  const { t, i18n } = useDesk();
-  if (gaps.length === 0) return null;
-  return (
-    <>
-      <Note text={note} />
-      <ul class="plan-gaps">
-        {gaps.map(({ name, sections }) => (
-          <li key={name} data-gap={name}>
-            {t(`strategy_gap_${name}`)}{' '}
-            {sections.map(({ id, number }) => (
-              <button key={id} type="button" data-act="open-gap" onClick={() => onOpen(id)}>
-                {number ? inDigits(number, i18n.digits) : t('strategy_open')}
-              </button>
-            ))}
-          </li>
-        ))}
-      </ul>
-    </>
-  );
-}
-
 /** @param {{onOpen: (target: string) => void}} props */
 export function SendPanel({ onOpen }) {
   const desk = useDesk(),
@@ -70,8 +46,6 @@ export function SendPanel({ onOpen }) {
     { store, register, lang, setLang } = usePlan(),
     languages = state.workshop?.languages ?? [];
   const [is_busy, setBusy] = useState(false);
-  const gaps = gapsOf(register),
-    main = gaps.filter(({ name }) => MAIN_GAPS.includes(name));
 
   /** @param {(downloads: ReturnType<typeof consoleDownloads>) => Promise<string>} task says what went wrong */
   async function whenSaved(task) {
@@ -119,12 +93,10 @@ export function SendPanel({ onOpen }) {
         run={() => whenSaved(({ save }) => save('strategy-slides', state, undefined, { lang }))}
       />
       {languages.length > 1 && <MissingTranslations />}
-      <Gaps gaps={main} note={t('strategy_gaps_main')} onOpen={onOpen} />
       <HeadCount />
       {!register.version && <Button act="open-approval" label={t('strategy_approve')} run={() => onOpen('versions')} />}
       <FundingSummary of={register.totals} />
-      <Gaps gaps={gaps.slice(main.length)} note={t('strategy_gaps_about')} onOpen={onOpen} />
-      {gaps.length === 0 && <Note text={t('strategy_no_gaps')} />}
+      <Gaps onOpen={onOpen} />
     </section>
   );
 }

@@ -4,9 +4,9 @@ import { costText, dateText } from '../../shared/answers.js';
 import { inDigits, written } from '../../shared/numbers.js';
 import { joinFacts } from '../components/format.js';
 import { statusText } from '../projects/progress.js';
-import { textIn } from './register.js';
+import { partsOf, textIn } from './register.js';
 
-/** @import {Bound, Decision, Figure, Indicator, Objective, Project, Reading, Version} from '../../shared/register_types.d.ts' */
+/** @import {Bound, Decision, Figure, Indicator, Objective, Project, Reading, Register, Version} from '../../shared/register_types.d.ts' */
 
 /** @param {string} text */
 export const isolated = (text) => text && `\u2068${text}\u2069`;
@@ -52,6 +52,13 @@ export const figureText = (i18n, { amount, number, unit = '', words, date, bound
 /** @param {I18n} i18n @param {Objective | Project} part */
 export const titleOf = (i18n, part) =>
   `${inDigits(part.number, i18n.digits)} ${isolated(textIn(i18n, 'text' in part ? part.text : part.what))}`;
+
+/** @param {I18n} i18n @param {Register} register @param {string} id of an objective or project, "strategy" or "governance" */
+export function sectionTitle(i18n, register, id) {
+  const part = partsOf(register).find((one) => one.id === id);
+  if (part) return titleOf(i18n, part);
+  return i18n.t(id === 'governance' ? 'strategy_section_governance' : 'strategy_section_vision');
+}
 
 /** @param {I18n} i18n @param {Version} version */
 export const versionText = (i18n, { number, date }) =>
