@@ -47,10 +47,8 @@ export const readingBefore = ({ readings }, date) =>
 export function doubtAbout(indicator, date, value) {
   if (!value) return undefined;
   if (indicator.kind === 'total' && Number(value) < Number(readingBefore(indicator, date)?.value)) return 'fallen';
-  const is_ceiling = ['at-most', 'less-than'].includes(indicator.bound),
-    baseline = Number(indicator.baseline ?? (is_ceiling ? NaN : 0)),
-    planned = Number(indicator.targets[indicator.targets.length - 1]?.value) - baseline;
-  return planned !== 0 && (Number(value) - baseline) / planned >= 2 ? 'far' : undefined;
+  const { doubtful_from = Infinity, doubtful_upto = -Infinity } = indicator;
+  return Number(value) >= Number(doubtful_from) || Number(value) <= Number(doubtful_upto) ? 'far' : undefined;
 }
 
 /** @param {Project} project @param {string} date */

@@ -10,7 +10,7 @@ import { usePlan } from './context.js';
 import { PlanField, PlanSelect } from './fields.jsx';
 import { statusOn, updatesOf } from './period.js';
 import { isSameRow } from './register.js';
-import { numberText, titleOf } from './wording.js';
+import { numberText, timingText, titleOf } from './wording.js';
 
 /** @import {Project, Update} from '../../shared/register_types.d.ts' */
 
@@ -63,6 +63,15 @@ function SavedUpdate({ subject, update: { key, day, news }, is_current, onSave }
   );
 }
 
+/** Says what is late about a project. @param {{project?: Project}} props */
+function Timing({ project }) {
+  const { t, i18n } = usePlan(),
+    { overdue, start_overdue, completion } = project ?? {};
+  if (overdue) return <Chip class="chip-kept" text={t('track_overdue')} />;
+  if (start_overdue) return <Chip class="chip-kept" text={t('strategy_start_overdue')} />;
+  return <Chip class={completion?.timing === 'late' ? 'chip-kept' : ''} text={timingText(i18n, 'done', completion)} />;
+}
+
 /** @param {{project: Project, dated?: Project, date: string, is_focused: boolean, onSave: () => void}} props `dated` is the project as of `date` */
 export function ProjectProgress({ project, dated, date, is_focused, onSave }) {
   const { t, i18n, store, register } = usePlan(),
@@ -94,8 +103,7 @@ export function ProjectProgress({ project, dated, date, is_focused, onSave }) {
       <tr>
         <th scope="row">
           <p>
-            {title}{' '}
-            <Chip class="chip-kept" text={(date < register.today ? dated : project)?.overdue && t('track_overdue')} />
+            {title} <Timing project={date < register.today ? dated : project} />
           </p>
         </th>
         <td data-label={t('track_state')}>

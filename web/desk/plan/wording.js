@@ -6,7 +6,7 @@ import { joinFacts } from '../components/format.js';
 import { statusText } from '../projects/progress.js';
 import { partsOf, textIn } from './register.js';
 
-/** @import {Bound, Decision, Figure, Indicator, Objective, Project, Reading, Register, Version} from '../../shared/register_types.d.ts' */
+/** @import {Bound, Completion, Decision, Figure, Indicator, Objective, Project, Reading, Register, Version} from '../../shared/register_types.d.ts' */
 
 /** @param {string} text */
 export const isolated = (text) => text && `\u2068${text}\u2069`;
@@ -64,15 +64,29 @@ export function sectionTitle(i18n, register, id) {
 export const versionText = (i18n, { number, date }) =>
   i18n.t('strategy_version', { number, date: dateText(i18n, date) });
 
-/** Whether it meets only its revised target. @param {Indicator} indicator */
-export const isEased = ({ assessment, approved }) =>
-  assessment.verdict === 'met' && !!approved?.assessment.target && approved.assessment.verdict !== 'met';
+/** @param {{completion?: Completion}} of an assessment or a project */
+export const isOnTime = ({ completion }) => (completion?.timing ?? 'on-time') === 'on-time';
+
+/** Whether it meets only its revised target, or only the revised date. @param {Indicator} indicator */
+export function isEased({ assessment, approved }) {
+  if (assessment.verdict !== 'met' || !approved?.assessment.target) return false;
+  return approved.assessment.verdict !== 'met' || (isOnTime(assessment) && !isOnTime(approved.assessment));
+}
+
+/** '' if it was on time. @param {I18n} i18n @param {'met' | 'done'} what @param {Completion} [completion] */
+export const timingText = (i18n, what, completion) =>
+  !completion || completion.timing === 'on-time'
+    ? ''
+    : i18n.t(`strategy_timing_${what}_${completion.timing}`, { date: whenText(i18n, completion.by) });
 
 /** '' until there is a verdict. @param {I18n} i18n @param {Indicator} indicator */
-export function verdictText({ t }, indicator) {
-  const { verdict } = indicator.assessment;
+export function verdictText(i18n, indicator) {
+  const { t } = i18n,
+    { verdict, completion } = indicator.assessment,
+    timing = timingText(i18n, 'met', completion);
   if (verdict === 'none' || verdict === 'not-due') return '';
-  if (isEased(indicator)) return t('strategy_revised_met');
+  if (isEased(indicator)) return joinFacts(t('strategy_revised_met'), timing);
+  if (timing) return timing;
   return t(
     verdict === 'met' && indicator.kind === 'milestone' ? 'strategy_reached' : `strategy_verdict_${keyOf(verdict)}`,
   );

@@ -1,7 +1,26 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { missingFromReport, reportToReplace } from '../../desk/plan/period.js';
+import { doubtAbout, missingFromReport, reportToReplace } from '../../desk/plan/period.js';
+import { verdictText } from '../../desk/plan/wording.js';
+
+test('a reading is doubtful from the limit that the server gives', () => {
+  const doubts = (limits) => ['-5', '16', '17'].map((value) => doubtAbout({ kind: 'level', ...limits }, '2027', value));
+  assert.deepEqual(doubts({ doubtful_from: '17' }), [undefined, undefined, 'far']);
+  assert.deepEqual(doubts({ doubtful_upto: '-5' }), ['far', undefined, undefined]);
+  assert.deepEqual(doubts({}), [undefined, undefined, undefined]);
+});
+
+test('a target is plainly met only if that was by its approved date', () => {
+  const i18n = { t: (key) => key, digits: 'latn' },
+    met = (timing) => ({ verdict: 'met', target: {}, completion: { timing, by: '2027' } });
+  assert.deepEqual(
+    ['on-time', 'late', 'unconfirmed'].map((timing) => verdictText(i18n, { assessment: met(timing) })),
+    ['strategy_verdict_met', 'strategy_timing_met_late', 'strategy_timing_met_unconfirmed'],
+  );
+  const postponed = { assessment: met('on-time'), approved: { assessment: met('late') } };
+  assert.equal(verdictText(i18n, postponed), 'strategy_revised_met');
+});
 
 test('a report names the later projects, updates and commitments that it leaves out', () => {
   const dated = ['same', 'done', 'paid', 'funded'].map((id) => ({
