@@ -38,7 +38,7 @@ function isTypo(before, after) {
 }
 
 /** @param {string} before @param {string} after */
-function differsOnlyInSpelling(before, after) {
+export function differsOnlyInSpelling(before, after) {
   const [a, b] = [before, after].map(comparableWords);
   if (a.length === 0) return before === after;
   return a.length === b.length && a.every((word, at) => word === b[at] || isTypo(word, b[at]));

@@ -1,4 +1,4 @@
-// The fields of the plan. They save themselves unless they have a `hold`.
+// The fields of the plan. They save themselves unless they have a `hold`, or revise the approved version.
 
 import { useState } from 'preact/hooks';
 import { ButtonRow } from '../components/button.jsx';
@@ -89,7 +89,9 @@ export function PlanField(props) {
     if ('problem' in reading) return store.type({ ...input, ...reading }, []);
     if (props.is_required && !reading.value) return store.type({ ...input, problem: t('strategy_required') }, []);
     setLast({ typed, value: reading.value });
-    store.type({ ...input, summary: hold && [props.before ?? describe(saved ?? fallback), describe(reading.value)] }, [
+    /** @type {[string, string]} */
+    const summary = [props.before ?? describe(saved ?? fallback), describe(reading.value)];
+    store.type({ ...input, summary: type === 'text' ? undefined : summary }, [
       { ...at, value: saved === null && reading.value === fallback ? null : reading.value },
     ]);
     return props.onValue?.(reading.value);
@@ -147,7 +149,7 @@ export function PlanSelect(props) {
             <Checkbox
               key={value}
               type="radio"
-              name={act}
+              name={JSON.stringify(at)}
               act={act + value}
               label={text}
               checked={value === chosen}

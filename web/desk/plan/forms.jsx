@@ -22,15 +22,15 @@ export const RequiredField = (props) => (
 
 /**
  * It scrolls into view, and shows the message of an error that `onSave` throws.
- * @param {{name: string, label: string, onSave: () => unknown, onCancel?: () => void, children: Children}} props
+ * @param {{name: string, label: string, onSave: () => unknown, onCancel?: () => void, cancel_label?: string, children: Children}} props
  */
-export function InlineForm({ name, label, onSave, onCancel, children }) {
+export function InlineForm({ name, label, onSave, onCancel, cancel_label, children }) {
   const { t } = usePlan(),
     { busy, problem, run } = useTask(),
     form = useRef(/** @type {HTMLFormElement | null} */ (null));
   useLayoutEffect(() => {
     // The field in which the user is typing stays in view.
-    for (const node of [form.current, document.querySelector('input:focus')])
+    for (const node of [form.current, document.querySelector(':is(input, textarea):focus')])
       node?.scrollIntoView({ block: 'nearest' });
   }, []);
   /** @param {Event} event */
@@ -46,7 +46,7 @@ export function InlineForm({ name, label, onSave, onCancel, children }) {
         <button class="button button-act" type="submit" data-act={`${name}-save`} aria-busy={busy || undefined}>
           {label}
         </button>
-        {onCancel && <Button act={`${name}-cancel`} label={t('cancel')} run={onCancel} />}
+        {onCancel && <Button act={`${name}-cancel`} label={cancel_label ?? t('cancel')} run={onCancel} />}
       </div>
     </form>
   );

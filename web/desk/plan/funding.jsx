@@ -9,7 +9,8 @@ import { usePlan } from './context.js';
 import { PlanField, PlanSelect } from './fields.jsx';
 import { DayField, FIRST_DAY, InlineForm } from './forms.jsx';
 import { useOtherPlan } from './other_plan.js';
-import { plannedProjects } from './register.js';
+import { isSameRow, plannedProjects } from './register.js';
+import { HeldChanges } from './revision.jsx';
 import { Rows } from './rows.jsx';
 
 /** @import {Project, Totals} from '../../shared/register_types.d.ts' */
@@ -90,6 +91,8 @@ function Backdate({ row, source }) {
 /** @param {{project: Project}} props */
 export function Funding({ project }) {
   const { t, store, register } = usePlan();
+  /** The form of a revision has its own date. @param {import('./register.js').Row} row */
+  const isHeld = (row) => store.drafts().some(({ at, hold }) => hold === 'revision' && isSameRow(at, row));
   return (
     <section class="stack">
       <h3>{t('strategy_funding')}</h3>
@@ -114,7 +117,8 @@ export function Funding({ project }) {
                 ]}
               />
             </div>
-            {store.valueAt({ ...row, field: 'committed' }) === 'on' && (
+            <HeldChanges row={row} />
+            {store.valueAt({ ...row, field: 'committed' }) === 'on' && !isHeld(row) && (
               <Backdate row={row} source={project.sources.find(({ id }) => id === row.funding)} />
             )}
           </>

@@ -32,12 +32,9 @@ function IndicatorFields({ row, owner }) {
     sign = 'sign' in owner && row.indicator === FIRST ? owner.sign : undefined,
     given = textIn(i18n, sign),
     name_at = /** @type {const} */ ({ ...row, field: 'name' });
-  const is_new = !!register.version && !indicator && (!('what' in owner) || !!owner.approved),
-    is_revision = is_new || !!indicator?.in_version,
-    holdIf = (/** @type {boolean} */ waits) => (waits ? /** @type {const} */ ('revision') : undefined),
-    hold = holdIf(is_revision),
-    measure_hold = holdIf(is_revision || readings.length > 0),
-    figure = { row, indicator, hold, onUnit: (/** @type {string} */ unit) => (taken_unit.current = unit) };
+  // Another unit or kind asks whether the readings still apply.
+  const measure_hold = readings.length > 0 ? 'revision' : undefined,
+    figure = { row, indicator, onUnit: (/** @type {string} */ unit) => (taken_unit.current = unit) };
   const used = [...register.fields.filter(({ value }) => value), ...store.drafts().map(({ at }) => at)].flatMap(
       (at) => (isSameRow(at, row) && TARGET_FIELDS.includes(at.field) && at.key) || [],
     ),
@@ -61,7 +58,7 @@ function IndicatorFields({ row, owner }) {
     const value = nameWithoutFigure(sign?.[''] ?? '');
     if (!value || has_proposed || has_number || store.valueAt(name_at)) return;
     setProposed(true);
-    store.type({ at: name_at, typed: value, label: t('strategy_indicator'), hold }, [{ ...name_at, value }]);
+    store.type({ at: name_at, typed: value, label: t('strategy_indicator') }, [{ ...name_at, value }]);
   }
   // Without a baseline, nothing tells whether higher or lower is better.
   const asks_bound = !store.valueAt({ ...row, field: 'baseline' }) && has_number,
@@ -70,7 +67,6 @@ function IndicatorFields({ row, owner }) {
         at={{ ...row, field: 'bound' }}
         label={t('strategy_bound')}
         hint={t('strategy_bound_hint')}
-        hold={hold}
         fallback={bound}
         options={BOUNDS.map((one) => [one, t(`strategy_bound_${keyOf(one)}`)])}
       />
@@ -81,7 +77,6 @@ function IndicatorFields({ row, owner }) {
         at={name_at}
         type="sentence"
         label={t('strategy_indicator')}
-        hold={holdIf(is_new)}
         placeholder={given}
         hint={given && !store.valueAt(name_at) && t('strategy_given_name')}
       >
@@ -102,12 +97,11 @@ function IndicatorFields({ row, owner }) {
           type="date"
           label={t('strategy_baseline_date')}
           placeholder="2026"
-          hold={hold}
         />
       </div>
       {!store.valueAt({ ...row, field: 'baseline' }) &&
         !store.valueAt({ ...row, field: 'baseline_words' }) &&
-        !store.draftAt({ ...row, field: 'baseline' }) && <BaselineFromRoom {...{ row, hold }} />}
+        !store.draftAt({ ...row, field: 'baseline' }) && <BaselineFromRoom row={row} />}
       {targets.map((key) => (
         <div
           key={key}
@@ -125,7 +119,6 @@ function IndicatorFields({ row, owner }) {
             at={{ ...row, field: 'target_date', key }}
             type="date"
             label={t('strategy_target_date')}
-            hold={hold}
             hint={ifRevised((of) => whenText(i18n, of.targets.find(({ id }) => id === key)?.date ?? ''))}
           />
         </div>
@@ -139,12 +132,7 @@ function IndicatorFields({ row, owner }) {
           hint={ifRevised(({ unit }) => (typeof unit === 'string' ? unit : (unit[''] ?? '')))}
           rewrite={keepPercent}
         />
-        <PlanField
-          at={{ ...row, field: 'source' }}
-          type="sentence"
-          label={t('strategy_source')}
-          hold={holdIf(is_new)}
-        />
+        <PlanField at={{ ...row, field: 'source' }} type="sentence" label={t('strategy_source')} />
       </div>
       <Disclosure
         act="indicator-details"
@@ -169,7 +157,7 @@ function IndicatorFields({ row, owner }) {
           <p class="small soft">{t('strategy_rows_full', { most: register.limits.targets })}</p>
         )}
       </Disclosure>
-      <HeldChanges {...{ row, is_revision }} readings={readings.length} />
+      <HeldChanges row={row} readings={readings.length} />
       {store.savedAt({ ...row, field: 'readings_cleared' }) === 'on' && (
         <ChangeButton
           act="restore-readings"

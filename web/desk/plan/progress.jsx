@@ -8,6 +8,7 @@ import { joinFacts } from '../components/format.js';
 import { TableHead } from '../components/table.jsx';
 import { ErrorText, Note } from '../components/text.jsx';
 import { useKeptText, usePlan, useTask } from './context.js';
+import { DecidedByField, useDecidedBy } from './decided_by.jsx';
 import { PlanField } from './fields.jsx';
 import { DayField, FIRST_DAY } from './forms.jsx';
 import { useOtherPlan } from './other_plan.js';
@@ -97,6 +98,7 @@ export function ProgressForm({ focus }) {
     ),
     [typed_date, setTypedDate] = useState(date),
     [reason, setReason] = useKeptText('reason progress'),
+    decided_by = useDecidedBy('progress'),
     [saves, setSaves] = useState(/** @type {Draft[][]} */ ([])),
     dated = useOtherPlan(`date=${date}`).plan;
   const isRevision = (/** @type {Draft} */ draft) =>
@@ -126,12 +128,17 @@ export function ProgressForm({ focus }) {
     if (typed_date !== date) throw new Error(t('strategy_wrong_day'));
     const has_revision = store.drafts().some(isRevision);
     if (has_revision && !reason.trim()) throw new Error(t('strategy_reason_needed'));
-    const cause = has_revision && { from: date, reason: validValue(readTyped(i18n, 'sentence', reason, register)) },
+    const cause = has_revision && {
+        from: date,
+        reason: validValue(readTyped(i18n, 'sentence', reason, register)),
+        decided_by: decided_by.read(),
+      },
       figures = await store.confirm((draft) => isProgress(draft) && !isRevision(draft)),
       revisions = figures && cause ? await store.confirm(isRevision, cause) : [];
     if (!figures || !revisions) throw new Error(t('strategy_stuck'));
     if (figures.length + revisions.length > 0) setSaves((earlier) => [...earlier, [...figures, ...revisions]]);
     setReason('');
+    decided_by.remember();
   }
   async function undo() {
     for (const draft of saves[saves.length - 1]) store.replace(undefined, reversed(draft));
@@ -185,6 +192,7 @@ export function ProgressForm({ focus }) {
             onChange={setReason}
           />
         )}
+        {needs_reason && <DecidedByField {...decided_by} />}
       </div>
       <div class="plan-save" data-unsaved={drafts.length > 0 || undefined}>
         <ErrorText>{problem}</ErrorText>

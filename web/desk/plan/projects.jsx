@@ -23,12 +23,11 @@ function Answer({ project, field }) {
     name = t(field === 'what' ? 'project_what' : `plan_${field}`),
     label = joinFacts(name, field === 'cost' && register.money),
     is_figure = field === 'by' || field === 'cost',
-    is_changed = project.origin !== 'organisers' && project.changed.includes(field),
-    hold = is_figure && project.approved ? /** @type {const} */ ('revision') : undefined;
+    is_changed = project.origin !== 'organisers' && project.changed.includes(field);
   /** @param {Pick<Project, 'by' | 'cost'>} of */
   const figureOf = ({ by, cost }) =>
     (field === 'by' ? whenText(i18n, by) : cost && costText(i18n, cost)) || t('plan_missing');
-  const now = figureOf(project),
+  const now = is_figure ? figureOf(project) : textIn(i18n, project[field]),
     room = is_figure ? figureOf(project.room) : project.room[field] || t('plan_missing'),
     approved = is_figure && project.approved && figureOf(project.approved),
     { cost } = project,
@@ -49,9 +48,9 @@ function Answer({ project, field }) {
     (is_changed || (field === 'cost' && is_range)) && t('strategy_room_value', { value: is_changed ? room : now }),
     approved && approved !== now && t('strategy_approved', { value: approved }),
   );
-  const restore = () => store.set({ ...at, value: null }, { label, hold, typed: room, summary: hold && [now, room] });
+  const restore = () => store.set({ ...at, value: null }, { label, typed: room, summary: [now, room] });
   return (
-    <PlanField {...{ at, label, hold, hint }} {...own}>
+    <PlanField {...{ at, label, hint }} {...own}>
       {is_changed && store.valueAt(at) !== null && (
         <ButtonRow
           list={[{ act: 'restore-answer', label: t('strategy_restore_answer'), tone: 'quiet', run: restore }]}
@@ -77,7 +76,7 @@ export function ProjectFields({ project }) {
         <Answer project={project} field="by" />
         <Answer project={project} field="cost" />
       </div>
-      <HeldChanges row={{ subject: project.id }} is_revision={!!project.approved} />
+      <HeldChanges row={{ subject: project.id }} fields={['what', 'lead', 'with', 'step', 'start', 'by', 'cost']} />
     </>
   );
 }

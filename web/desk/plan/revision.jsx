@@ -4,34 +4,44 @@ import { useState } from 'preact/hooks';
 import { ButtonRow } from '../components/button.jsx';
 import { Checkbox } from '../components/fields.jsx';
 import { ErrorText } from '../components/text.jsx';
+import { isCommitment } from './commitments.js';
 import { useKeptText, usePlan, useTask } from './context.js';
+import { DecidedByField, useDecidedBy } from './decided_by.jsx';
 import { DayField, FIRST_DAY, InlineForm, RequiredField } from './forms.jsx';
 import { isSameRow } from './register.js';
 import { changesOf } from './store.js';
 import { readTyped, validValue } from './typed_value.js';
-import { isolated } from './wording.js';
+import { changeText, isolated } from './wording.js';
 
-/** @import {Change, Command} from '../../shared/register_types.d.ts' */
+/** @import {Change, Command, FieldName} from '../../shared/register_types.d.ts' */
 
 /**
  * @param {object} props
  * @param {string} props.id under which the browser keeps the reason
  * @param {boolean} props.is_revision if not, the form asks for neither reason nor date
  * @param {string} [props.earliest] day
- * @param {(cause: Pick<Command, 'from' | 'reason'>) => Promise<unknown>} props.onSave
+ * @param {(cause: Pick<Command, 'from' | 'reason' | 'decided_by'>) => Promise<unknown>} props.onSave
  * @param {() => void} props.onCancel
+ * @param {string} [props.cancel_label]
  * @param {Children} props.children
  */
-export function RevisionForm({ id, is_revision, earliest = FIRST_DAY, onSave, onCancel, children }) {
+export function RevisionForm({ id, is_revision, earliest = FIRST_DAY, onSave, onCancel, cancel_label, children }) {
   const { t, i18n, register } = usePlan(),
     [reason, setReason] = useKeptText(`reason ${id}`),
+    decided_by = useDecidedBy(id),
     [from, setFrom] = useState(register.today);
   async function save() {
-    await onSave(is_revision ? { from, reason: validValue(readTyped(i18n, 'sentence', reason, register)) } : {});
+    await onSave(
+      is_revision
+        ? { from, reason: validValue(readTyped(i18n, 'sentence', reason, register)), decided_by: decided_by.read() }
+        : {},
+    );
     setReason('');
+    decided_by.remember();
   }
   function cancel() {
     setReason('');
+    decided_by.setText('');
     onCancel();
   }
   return (
@@ -40,24 +50,31 @@ export function RevisionForm({ id, is_revision, earliest = FIRST_DAY, onSave, on
       label={t(is_revision ? 'strategy_save_revision' : 'save')}
       onSave={save}
       onCancel={cancel}
+      cancel_label={cancel_label}
     >
       {children}
       {is_revision && (
         <div class="row plan-inline">
           <RequiredField name="revision-reason" label={t('strategy_reason')} value={reason} onChange={setReason} />
           <DayField name="revision-from" label={t('strategy_from')} min={earliest} value={from} onChange={setFrom} />
+          <DecidedByField {...decided_by} />
         </div>
       )}
     </InlineForm>
   );
 }
 
-/** Saves the held drafts of a project or an indicator as one change. @param {{row: import('./register.js').Row, is_revision: boolean, readings?: number}} props */
-export function HeldChanges({ row, is_revision, readings = 0 }) {
-  const { t, store } = usePlan(),
+/**
+ * Saves the held drafts of a row as one change.
+ * @param {{row: import('./register.js').Row, fields?: FieldName[], readings?: number}} props `fields` are those that stand above the form, if the row has others
+ */
+export function HeldChanges({ row, fields, readings = 0 }) {
+  const { t, i18n, store, register } = usePlan(),
     [answer, setAnswer] = useState('');
-  const isHeld = (/** @type {import('./store.js').Draft} */ { at, hold }) => hold === 'revision' && isSameRow(at, row),
+  const isHeld = (/** @type {import('./store.js').Draft} */ { at, hold }) =>
+      hold === 'revision' && isSameRow(at, row) && (fields?.includes(at.field) ?? true),
     drafts = store.drafts().filter(isHeld),
+    is_revision = drafts.some(({ at }) => isCommitment(register, at)),
     asks = readings > 0 && changesOf(drafts).some(({ field }) => field === 'unit' || field === 'kind');
   if (drafts.length === 0) return null;
   /** @param {Command} cause */
@@ -69,10 +86,14 @@ export function HeldChanges({ row, is_revision, readings = 0 }) {
   }
   const onCancel = () => drafts.forEach((draft) => store.replace(draft));
   return (
-    <RevisionForm id={JSON.stringify(row)} {...{ is_revision, onSave, onCancel }}>
+    <RevisionForm
+      id={JSON.stringify({ ...row, fields })}
+      cancel_label={t('strategy_discard_change')}
+      {...{ is_revision, onSave, onCancel }}
+    >
       {drafts.map(({ id, label = '', typed, summary: [before, after] = ['', typed] }) => (
-        <b key={id}>
-          {label}: {before ? t('strategy_change', { before, after: after || t('plan_missing') }) : isolated(after)}
+        <b key={id} class="plan-change">
+          {label}: {before ? changeText(i18n, isolated(before), isolated(after)) : isolated(after) || t('plan_missing')}
         </b>
       ))}
       {asks && (

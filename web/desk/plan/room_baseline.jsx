@@ -40,8 +40,8 @@ const roomFigures = (state) =>
 /** @param {string} text */
 const wordingOf = (text) => text.replace(/\P{L}/gu, '');
 
-/** @param {{row: import('./register.js').Row, hold?: 'revision'}} props */
-export function BaselineFromRoom({ row, hold }) {
+/** @param {{row: import('./register.js').Row}} props */
+export function BaselineFromRoom({ row }) {
   const desk = useDesk(),
     { t, i18n, state } = desk,
     { store, register } = usePlan(),
@@ -69,7 +69,7 @@ export function BaselineFromRoom({ row, hold }) {
         .split(' · ')
         .filter((part) => part && !isGenerated(part));
     const source = [...typed, inLine(own.source)].join(' · ');
-    store.type({ at: { ...row, field: 'baseline' }, typed: value, label: t('strategy_baseline'), hold }, [
+    store.type({ at: { ...row, field: 'baseline' }, typed: value, label: t('strategy_baseline') }, [
       { ...row, field: 'baseline', value },
       {
         ...row,

@@ -4,6 +4,7 @@
 import { useState } from 'preact/hooks';
 import { ButtonRow } from '../components/button.jsx';
 import { joinFacts } from '../components/format.js';
+import { isCommitment } from './commitments.js';
 import { newId, usePlan } from './context.js';
 import { isSameRow } from './register.js';
 import { ChangeButton } from './revision.jsx';
@@ -31,7 +32,7 @@ function RemovedRow({ row, name }) {
   );
 }
 
-/** @param {{subject: string, name: 'indicator' | 'funding', listed: {id: string, in_version?: boolean}[], children: (row: Row) => Children}} props */
+/** @param {{subject: string, name: 'indicator' | 'funding', listed: {id: string}[], children: (row: Row) => Children}} props */
 export function Rows({ subject, name, listed, children }) {
   const { t, store, register } = usePlan(),
     [opened, setOpened] = useState(/** @type {string[]} */ ([]));
@@ -59,7 +60,9 @@ export function Rows({ subject, name, listed, children }) {
             {saved.includes(id) || drafted.includes(id) ? (
               <ChangeButton
                 {...remove}
-                is_revision={listed.find((one) => one.id === id)?.in_version}
+                is_revision={
+                  listed.some((one) => one.id === id) && isCommitment(register, { ...rowOf(id), field: 'removed' })
+                }
                 changes={() => [{ ...rowOf(id), field: 'removed', value: 'on' }]}
               />
             ) : (

@@ -13,6 +13,7 @@ import { Funding } from './funding.jsx';
 import { Indicators } from './indicators.jsx';
 import { DropProject, MoreProjects, ProjectFields } from './projects.jsx';
 import { STRATEGY, detachedSubjects, partsOf, textIn } from './register.js';
+import { HeldChanges } from './revision.jsx';
 import { keyOf, titleOf } from './wording.js';
 
 /** @import {Objective, Project} from '../../shared/register_types.d.ts' */
@@ -41,6 +42,14 @@ function Decided({ children }) {
   );
 }
 
+/** A long text, with the form for its revision right below it. @param {{at: import('./register.js').Place, label: string, hint?: string}} props */
+const LongText = ({ at, ...field }) => (
+  <>
+    <PlanField at={at} type="text" {...field} />
+    <HeldChanges row={{ subject: at.subject }} fields={[at.field]} />
+  </>
+);
+
 /** @param {{subject: string, concerns?: string[]}} props */
 function Risks({ subject, concerns = [] }) {
   const { t, i18n, state } = useDesk(),
@@ -50,7 +59,7 @@ function Risks({ subject, concerns = [] }) {
     known = new Map(Object.entries(state.workshop?.translations ?? {}));
   return (
     <>
-      <PlanField at={at} type="text" label={t('strategy_risks')} />
+      <LongText at={at} label={t('strategy_risks')} />
       {concerns
         .filter((concern) => !text.includes(concern))
         .map((concern) => (
@@ -60,7 +69,7 @@ function Risks({ subject, concerns = [] }) {
               act="use-concern"
               label={t('strategy_use_concern')}
               tone="quiet"
-              run={() => store.set({ ...at, value: `${text}\n- ${concern}`.trim() })}
+              run={() => store.set({ ...at, value: `${text}\n- ${concern}`.trim() }, { label: t('strategy_risks') })}
             />
           </p>
         ))}
@@ -96,7 +105,8 @@ export function VisionSection() {
         />
         <PlanField at={{ subject: STRATEGY, field: 'end' }} type="period" label={t('strategy_end')} />
       </div>
-      <PlanField at={{ subject: STRATEGY, field: 'background' }} type="text" label={t('strategy_background')} />
+      <HeldChanges row={{ subject: STRATEGY }} fields={['vision', 'start', 'end']} />
+      <LongText at={{ subject: STRATEGY, field: 'background' }} label={t('strategy_background')} />
       {slides.length > 0 && (
         <fieldset class="plain field">
           <legend>{t('strategy_slides')}</legend>
@@ -109,11 +119,7 @@ export function VisionSection() {
           ))}
         </fieldset>
       )}
-      <PlanField
-        at={{ subject: STRATEGY, field: 'description' }}
-        type="text"
-        label={t('strategy_vision_description')}
-      />
+      <LongText at={{ subject: STRATEGY, field: 'description' }} label={t('strategy_vision_description')} />
       <Indicators owner={strategy} />
       <Risks subject={STRATEGY} />
     </>
@@ -132,7 +138,7 @@ export function ObjectiveSection({ objective, onOpen }) {
           ballots,
         })}
       </Decided>
-      <PlanField at={{ subject, field: 'description' }} type="text" label={t('strategy_description')} />
+      <LongText at={{ subject, field: 'description' }} label={t('strategy_description')} />
       <MoreProjects {...{ objective, onOpen }} />
       <Indicators owner={objective} />
       <Risks {...{ subject, concerns }} />
@@ -155,7 +161,7 @@ export function ProjectSection({ project }) {
         )}
       </p>
       <ProjectFields project={project} />
-      <PlanField at={{ subject, field: 'description' }} type="text" label={t('strategy_description')} />
+      <LongText at={{ subject, field: 'description' }} label={t('strategy_description')} />
       <Funding project={project} />
       <Indicators owner={project} />
       <Risks subject={subject} />
@@ -186,9 +192,8 @@ export function GovernanceSection() {
   const { t } = useDesk();
   return (
     <>
-      <PlanField
+      <LongText
         at={{ subject: STRATEGY, field: 'governance' }}
-        type="text"
         label={t('strategy_governance')}
         hint={t('strategy_governance_hint')}
       />

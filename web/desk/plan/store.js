@@ -2,6 +2,7 @@
 // connection, a second tab nor somebody else's edit loses it.
 
 import { randomId } from '../../shared/random_id.js';
+import { isCommitment, isRevision } from './commitments.js';
 import { createOlderDrafts, isRefusal } from './older_drafts.js';
 import { isSamePlace } from './register.js';
 import { lostChanges, savedValues, valueOf } from './saved_fields.js';
@@ -26,7 +27,7 @@ import { lostChanges, savedValues, valueOf } from './saved_fields.js';
  * @property {string} [label]
  * @property {[before: string, after: string]} [summary]
  * @property {string} [problem] why it cannot be saved
- * @property {Hold} [hold]
+ * @property {Hold} [hold] the store itself holds a change to the approved version
  */
 /** @typedef {Input & {id: string, edits: Edit[]}} Draft */
 /**
@@ -90,6 +91,14 @@ export function createPlanStore(server, storage) {
   const isBlocked = (/** @type {Draft} */ draft) => !!draft.problem || conflictsOf(draft).length > 0;
   const unsaved = () => current().filter((one) => !one.hold && !isBlocked(one));
 
+  /** @param {Input} input @param {Edit[]} edits @returns {Hold | undefined} */
+  function holdOf({ at, hold, problem }, edits) {
+    const plan = register;
+    if (hold || !plan) return hold;
+    const revises = problem ? isCommitment(plan, at) : edits.some(({ change, seen }) => isRevision(plan, change, seen));
+    return revises ? 'revision' : undefined;
+  }
+
   /** @param {Input} input @param {Change[]} changes none if it has a problem */
   function enter(input, changes) {
     const old = draftAt(input.at),
@@ -108,7 +117,7 @@ export function createPlanStore(server, storage) {
       if (other !== old && !other.problem && rest.length < other.edits.length)
         replace(other, rest.length > 0 ? { ...other, edits: rest } : undefined);
     }
-    replace(old, edits.length > 0 ? { ...input, id: randomId(), edits } : undefined);
+    replace(old, edits.length > 0 ? { ...input, hold: holdOf(input, edits), id: randomId(), edits } : undefined);
   }
 
   async function load() {

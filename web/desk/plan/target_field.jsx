@@ -4,6 +4,7 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import { ButtonRow } from '../components/button.jsx';
 import { TextField } from '../components/fields.jsx';
 import { joinFacts } from '../components/format.js';
+import { isCommitment } from './commitments.js';
 import { usePlan } from './context.js';
 import { Conflict } from './fields.jsx';
 import { isSamePlace, isSameRow } from './register.js';
@@ -15,8 +16,8 @@ import { targetText } from './wording.js';
 /** @import {Bound, Change, Indicator} from '../../shared/register_types.d.ts' */
 /** @import {Place, Row} from './register.js' */
 
-/** @param {{row: Row, target?: string, indicator?: Indicator, hold?: 'revision', hint?: string | false, onUnit: (unit: string) => void, onNumber?: () => void}} props without the id of a `target`, it is the baseline */
-export function TargetField({ row, target, indicator, hold, hint, onUnit, onNumber }) {
+/** @param {{row: Row, target?: string, indicator?: Indicator, hint?: string | false, onUnit: (unit: string) => void, onNumber?: () => void}} props without the id of a `target`, it is the baseline */
+export function TargetField({ row, target, indicator, hint, onUnit, onNumber }) {
   const { t, i18n, store, register } = usePlan(),
     label = t(target ? 'strategy_target' : 'strategy_baseline');
   /** @type {Place[]} */
@@ -58,7 +59,7 @@ export function TargetField({ row, target, indicator, hold, hint, onUnit, onNumb
   }
   /** @param {string} typed */
   function enter(typed, meaning = read(typed)) {
-    if ('problem' in meaning) return store.type({ at, typed, label, hold, ...meaning }, []);
+    if ('problem' in meaning) return store.type({ at, typed, label, ...meaning }, []);
     /** @type {Change[]} */
     const changes = [
       { ...at, value: meaning.value },
@@ -73,14 +74,14 @@ export function TargetField({ row, target, indicator, hold, hint, onUnit, onNumb
         { value: store.savedAt(at) ?? '', words: store.savedAt(words_at) ?? '' },
         meaning.bound && indicator?.bound,
       ),
-      own_hold = meaning.unit && indicator?.readings.length ? 'revision' : hold;
+      hold = meaning.unit && indicator?.readings.length ? 'revision' : undefined;
     return store.type(
-      { at, typed, label, hold: own_hold, summary: [before, describe(meaning, meaning.bound, meaning.unit)] },
+      { at, typed, label, hold, summary: [before, describe(meaning, meaning.bound, meaning.unit)] },
       changes,
     );
   }
   // The unit is often entered after the figure, and decides what the figure's words mean.
-  const settled_unit = hold ? unit : (store.savedAt(unit_at) ?? ''),
+  const settled_unit = isCommitment(register, at) ? unit : (store.savedAt(unit_at) ?? ''),
     read_in = useRef(settled_unit),
     is_percent_in_words = !value && /^[-\p{Nd}.,٫ ]+[%٪]$/u.test(words) && !/.-/u.test(words);
   useLayoutEffect(() => {

@@ -38,10 +38,20 @@ export function readingText(i18n, { value, reached }, unit = '') {
   return reached === undefined ? '' : i18n.t(reached ? 'strategy_reached' : 'strategy_not_yet');
 }
 
+/** @param {I18n} i18n @param {string} before @param {string} after */
+export const changeText = ({ t }, before, after) =>
+  t('strategy_change', { before: before || t('plan_missing'), after: after || t('plan_missing') });
+
 /** One side of a revision. @param {I18n} i18n @param {Figure} figure @param {string} money */
-export const figureText = (i18n, { amount, number, unit = '', words, date, bound, kind, status, reached }, money) =>
+export const figureText = (
+  i18n,
+  { text, amount, committed, number, unit = '', words, date, bound, kind, status, reached },
+  money,
+) =>
   joinFacts(
+    text && isolated(textIn(i18n, text)),
     amount && costText(i18n, amount, money),
+    committed !== undefined && i18n.t(committed ? 'strategy_status_committed' : 'strategy_status_requested'),
     kind && i18n.t(`strategy_kind_${kind}`),
     targetText(i18n, { value: number, words }, bound, unit) || isolated(unit),
     status && statusText(i18n, status),

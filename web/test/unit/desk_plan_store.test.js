@@ -126,3 +126,43 @@ test('moving a figure that was saved twice restores what its first date had befo
   await store.confirm(isProgress);
   assert.deepEqual([wrong, right].map(store.savedAt), ['7', '21']);
 });
+
+test('after approval, a change to a commitment waits for its reason, but a spelling correction does not', async () => {
+  const { server, openTab } = browser(),
+    load = server.load,
+    indicators = [
+      { id: '0', in_version: true },
+      { id: 'later', in_version: false },
+    ],
+    project = { planned: true, what: { '': 'Panels for ten plants' }, sign: { '': 'Tests' }, indicators },
+    projects = [
+      { ...project, id: 'approved', approved: {} },
+      { ...project, id: 'added' },
+    ];
+  await server.save(0, { changes: [{ subject: 'approved', indicator: '0', field: 'unit', value: 'tons' }] });
+  server.load = async () => ({
+    ...(await load()),
+    version: { number: 1 },
+    commitments: ['vision', 'what', 'cost', 'name', 'unit', 'amount'],
+    strategy: { id: 'strategy', indicators: [] },
+    objectives: [{ id: 'objective', projects }],
+  });
+  const store = await openTab();
+  for (const [at, value, hold] of [
+    [VISION, 'Known for quality', 'revision'],
+    [{ subject: 'strategy', field: 'published' }, 'on'],
+    [{ subject: 'approved', field: 'what' }, 'Panels for four plants', 'revision'],
+    [{ subject: 'approved', field: 'what' }, 'Pannels for ten plants'],
+    [{ subject: 'approved', field: 'cost' }, '', 'revision'],
+    [{ subject: 'approved', funding: 'new', field: 'amount' }, '40000', 'revision'],
+    [{ subject: 'approved', indicator: '0', field: 'name' }, 'Applications', 'revision'],
+    [{ subject: 'approved', indicator: '0', field: 'unit' }, 'tins', 'revision'],
+    [{ subject: 'approved', indicator: 'later', field: 'name' }, 'Applications'],
+    [{ subject: 'added', field: 'what' }, 'Panels for four plants'],
+  ]) {
+    type(store, at, value);
+    assert.equal(store.draftAt(at).hold, hold, value);
+  }
+  await store.flush();
+  assert.deepEqual([store.savedAt(VISION), store.valueAt(VISION)], [null, 'Known for quality']);
+});
