@@ -19,7 +19,24 @@ import { isolated, keyOf, targetText, whenText } from './wording.js';
 
 const KINDS = ['level', 'total', 'milestone'];
 const BOUNDS = ['at-least', 'at-most', 'more-than', 'less-than'];
+const DIRECTIONS = ['at-least', 'at-most'];
 const TARGET_FIELDS = ['target', 'target_words', 'target_date'];
+
+/** @param {{at: import('./register.js').Place}} props */
+function DirectionQuestion({ at }) {
+  const { t, store } = usePlan(),
+    label = t('strategy_direction');
+  return (
+    <div class={store.valueAt(at) ? undefined : 'warning'}>
+      <p>{t('strategy_direction_about')}</p>
+      <PlanSelect
+        {...{ at, label }}
+        act="direction-"
+        options={DIRECTIONS.map((one) => [one, t(`strategy_direction_${keyOf(one)}`)])}
+      />
+    </div>
+  );
+}
 
 /** @param {{row: Row, owner: Owner}} props */
 function IndicatorFields({ row, owner }) {
@@ -60,11 +77,17 @@ function IndicatorFields({ row, owner }) {
     setProposed(true);
     store.type({ at: name_at, typed: value, label: t('strategy_indicator') }, [{ ...name_at, value }]);
   }
-  // Without a baseline, nothing tells whether higher or lower is better.
-  const asks_bound = !store.valueAt({ ...row, field: 'baseline' }) && has_number,
+  const bound_at = /** @type {const} */ ({ ...row, field: 'bound' }),
+    [baseline, own_bound] = [store.valueAt({ ...row, field: 'baseline' }), store.valueAt(bound_at)],
+    numbers = targets.flatMap((key) => store.valueAt({ ...row, field: 'target', key }) ?? []),
+    keeps_level = !!baseline && has_number && numbers.every((one) => Number(one) === Number(baseline));
+  // Nothing tells whether higher or lower is better if the target equals the baseline, or if there is no baseline.
+  const asks_direction =
+      (keeps_level || !!indicator?.needs_direction) && (!own_bound || DIRECTIONS.includes(own_bound)),
+    asks_bound = !baseline && has_number,
     bound_field = (
       <PlanSelect
-        at={{ ...row, field: 'bound' }}
+        at={bound_at}
         label={t('strategy_bound')}
         hint={t('strategy_bound_hint')}
         fallback={bound}
@@ -113,6 +136,7 @@ function IndicatorFields({ row, owner }) {
             {...figure}
             target={key}
             onNumber={proposeName}
+            is_direction_open={asks_direction}
             hint={ifRevised((of) => targetText(i18n, of.targets.find(({ id }) => id === key) ?? {}, of.bound))}
           />
           <PlanField
@@ -123,7 +147,7 @@ function IndicatorFields({ row, owner }) {
           />
         </div>
       ))}
-      {asks_bound && bound_field}
+      {asks_direction ? <DirectionQuestion at={bound_at} /> : asks_bound && bound_field}
       <div class="plan-grid">
         <PlanField
           at={{ ...row, field: 'unit' }}
@@ -147,7 +171,7 @@ function IndicatorFields({ row, owner }) {
             fallback={kind}
             options={KINDS.map((one) => [one, t(`strategy_kind_${one}`)])}
           />
-          {kind !== 'milestone' && !asks_bound && bound_field}
+          {kind !== 'milestone' && !asks_direction && !asks_bound && bound_field}
         </div>
         {targets.length < register.limits.targets ? (
           <ButtonRow

@@ -118,12 +118,12 @@ function OtherReading({ at, indicator }) {
 }
 
 /** @param {{indicator: Indicator}} props */
-function DueTarget({ indicator: { assessment, bound, unit, approved } }) {
+function DueTarget({ indicator: { assessment, bound, needs_direction, unit, approved } }) {
   const { t, i18n } = usePlan(),
     { target } = assessment,
     first = approved?.assessment.target,
     percent = unit[''] === '%' ? '%' : '',
-    now = target ? targetText(i18n, target, bound, percent) : '',
+    now = target ? targetText(i18n, target, needs_direction ? undefined : bound, percent) : '',
     before =
       first && targetText(i18n, first, approved.bound, approved.unit === (unit[''] ?? '') ? percent : approved.unit),
     value = first && joinFacts(before !== now && before, first.date !== target?.date && whenText(i18n, first.date));

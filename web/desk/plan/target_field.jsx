@@ -16,8 +16,8 @@ import { targetText } from './wording.js';
 /** @import {Bound, Change, Indicator} from '../../shared/register_types.d.ts' */
 /** @import {Place, Row} from './register.js' */
 
-/** @param {{row: Row, target?: string, indicator?: Indicator, hint?: string | false, onUnit: (unit: string) => void, onNumber?: () => void}} props without the id of a `target`, it is the baseline */
-export function TargetField({ row, target, indicator, hint, onUnit, onNumber }) {
+/** @param {{row: Row, target?: string, indicator?: Indicator, is_direction_open?: boolean, hint?: string | false, onUnit: (unit: string) => void, onNumber?: () => void}} props without the id of a `target`, it is the baseline */
+export function TargetField({ row, target, indicator, is_direction_open, hint, onUnit, onNumber }) {
   const { t, i18n, store, register } = usePlan(),
     label = t(target ? 'strategy_target' : 'strategy_baseline');
   /** @type {Place[]} */
@@ -109,7 +109,9 @@ export function TargetField({ row, target, indicator, hint, onUnit, onNumber }) 
     ? readAsSameUnit(i18n, shown, register, { units: [unit], is_baseline: !target })
     : undefined;
   const understood = value
-    ? t('strategy_understood', { meaning: describe({ value, words }, bound || (draft ? '' : indicator?.bound)) })
+    ? t('strategy_understood', {
+        meaning: describe({ value, words }, bound || (draft || is_direction_open ? '' : indicator?.bound)),
+      })
     : words && t('strategy_understood_words');
   return (
     <div class="field" data-plan-field={at.field}>
