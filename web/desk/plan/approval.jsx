@@ -5,6 +5,7 @@ import { costText, dateText } from '../../shared/answers.js';
 import { Checkbox } from '../components/fields.jsx';
 import { joinFacts } from '../components/format.js';
 import { Note, Status } from '../components/text.jsx';
+import { AnnulledWarning } from './annulled_decisions.jsx';
 import { useKeptText, usePlan } from './context.js';
 import { lastDownload } from './downloads.js';
 import { DayField, FIRST_DAY, InlineForm, RequiredField } from './forms.jsx';
@@ -107,6 +108,7 @@ export function ApprovalForm({ onClose }) {
         }
       />
       <Note class="warning" text={is_edited_since && t('strategy_edited_since')} />
+      <AnnulledWarning />
     </InlineForm>
   );
 }

@@ -8,6 +8,7 @@ import { confirmDialog } from '../components/dialog.jsx';
 import { DocumentLanguage } from '../components/document_language.jsx';
 import { joinFacts } from '../components/format.js';
 import { ErrorText, Note } from '../components/text.jsx';
+import { AnnulledWarning, fetchAnnulledWarning } from './annulled_decisions.jsx';
 import { usePlan, useTask } from './context.js';
 import { Differences } from './differences.jsx';
 import { DayField, FIRST_DAY } from './forms.jsx';
@@ -67,6 +68,7 @@ export function Reporting({ date, dated, save, proposeDate }) {
       twin && t('strategy_issue_twice', { number: twin.number }),
       !register.version && t('strategy_issue_unapproved'),
       ...omissions(i18n, store.register() ?? register, await store.read(`date=${date}`)),
+      await fetchAnnulledWarning(i18n, register),
       count > 0 && t('strategy_report_untranslated', { count }),
     ];
     confirmDialog(
@@ -86,6 +88,7 @@ export function Reporting({ date, dated, save, proposeDate }) {
     <>
       <h3>{t('strategy_report')}</h3>
       {dated && omissions(i18n, register, dated).map((text) => <Note key={text} class="warning" text={text} />)}
+      <AnnulledWarning />
       <UntranslatedReport {...untranslated} />
       <div class="row plan-inline">
         <DayField

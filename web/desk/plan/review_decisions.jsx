@@ -8,32 +8,21 @@ import { joinFacts } from '../components/format.js';
 import { Chip, ErrorText, Note } from '../components/text.jsx';
 import { openWorkshop } from '../start/admin_api.js';
 import { useKeptText, usePlan, useTask } from './context.js';
+import {
+  annulledDecisions,
+  canAccept,
+  changesNothing,
+  expectedOutcome,
+  isActive,
+  lacksMajority,
+  projectOf,
+  recordOf,
+} from './decisions.js';
 import { InlineForm, RequiredField } from './forms.jsx';
-import { citationText, isolated, titleOf, whenText } from './wording.js';
+import { readTyped, validValue } from './typed_value.js';
+import { citationText, decisionTitle, isolated, titleOf, whenText } from './wording.js';
 
-/** @import {Decision, Project, Register} from '../../shared/register_types.d.ts' */
-
-/** @param {Register} register @param {Decision} wanted */
-const recordOf = ({ decisions }, { review, subject, check }) =>
-  decisions.find(
-    ({ decision }) => decision.review === review && decision.subject === subject && decision.check === check,
-  );
-
-/** A working group that was added to the review by hand belongs to no objective. @param {Decision} decision */
-const canAccept = ({ answers, objective }) => !answers || !!objective;
-
-/** A new project can win a place with few votes. The organisers accept such a one by itself. @param {Decision} decision */
-const lacksMajority = ({ goes_ahead, votes, ballots }) => goes_ahead && ballots > 0 && 2 * votes <= ballots;
-
-/** @param {Project} [project] */
-const isActive = (project) => !!project?.planned && project.status !== 'dropped';
-
-/** What accepting it would mean today. @param {Decision} decision @param {Project} [project] */
-function expectedOutcome({ answers, goes_ahead }, project) {
-  if (answers && goes_ahead) return 'joins';
-  if (isActive(project)) return goes_ahead ? 'continues' : 'stops';
-  return goes_ahead ? 'starts' : 'waits';
-}
+/** @import {Decision, RecordedDecision} from '../../shared/register_types.d.ts' */
 
 /** @param {{decision: Decision, record: (decisions: Decision[], reason?: string) => Promise<void>}} props a reason declines */
 function DecisionCard({ decision, record }) {
@@ -43,17 +32,18 @@ function DecisionCard({ decision, record }) {
     [reason, setReason] = useKeptText(`declining ${decision.check} ${subject}`),
     [is_declining, setDeclining] = useState(false),
     recorded = recordOf(register, decision),
-    project = register.objectives.flatMap(({ projects }) => projects).find(({ id }) => id === subject),
+    project = projectOf(register, decision),
+    is_unchanged = !recorded && changesNothing(register, decision),
     objective = register.objectives.find(({ id }) => id === decision.objective),
     outcome = recorded?.outcome ?? expectedOutcome(decision, project),
     is_superseded = register.decisions.some(
-      (one) => one.decision.subject === subject && one.decision.date > decision.date,
+      (one) => !one.withdrawn && one.decision.subject === subject && one.decision.date > decision.date,
     ),
     state = recorded && (recorded.accepted ? 'accepted' : 'declined');
   return (
     <div class="card plan-row stack" data-decision={outcome} data-recorded={state}>
       <div>
-        <b>{project ? titleOf(i18n, project) : isolated(answers?.what ?? t('strategy_section_unattached'))}</b>
+        <b>{decisionTitle(i18n, register, decision)}</b>
         <p>
           {t(`strategy_outcome_${outcome}`)}{' '}
           {state && (
@@ -72,6 +62,7 @@ function DecisionCard({ decision, record }) {
           }
         />
         <Note text={joinFacts(citationText(i18n, decision), isolated(recorded?.reason ?? ''))} />
+        <Note text={is_unchanged && t('strategy_decision_unchanged')} />
         <Note class="warning" text={!canAccept(decision) && t('strategy_decision_no_objective')} />
         <Note class="warning" text={!recorded && lacksMajority(decision) && t('strategy_decision_minority')} />
         <Note
@@ -92,6 +83,7 @@ function DecisionCard({ decision, record }) {
         </InlineForm>
       ) : (
         state !== 'accepted' &&
+        !is_unchanged &&
         !is_superseded && (
           <div class="row">
             {canAccept(decision) && (
@@ -116,6 +108,45 @@ function DecisionCard({ decision, record }) {
   );
 }
 
+/** An accepted decision whose vote no longer stands, or one that was withdrawn. @param {{recorded: RecordedDecision}} props */
+function AnnulledCard({ recorded: { decision, outcome, entry, withdrawn } }) {
+  const { t, i18n, store, register } = usePlan(),
+    [reason, setReason] = useKeptText(`withdrawing ${entry}`),
+    [is_asking, setAsking] = useState(false),
+    label = t('strategy_decision_withdraw');
+  async function withdraw() {
+    await store.perform({
+      withdraw: { decision: entry },
+      reason: validValue(readTyped(i18n, 'sentence', reason, register)),
+    });
+    setReason('');
+    setAsking(false);
+  }
+  return (
+    <div class="card plan-row stack" data-decision={outcome} data-recorded={withdrawn ? 'withdrawn' : 'annulled'}>
+      <div>
+        <b>{decisionTitle(i18n, register, decision)}</b>
+        <p>{t(`strategy_outcome_${outcome}`)}</p>
+        <Note text={citationText(i18n, decision)} />
+        <Note
+          class="warning"
+          text={withdrawn ? t('strategy_withdrawn', { reason: withdrawn.reason }) : t('strategy_decision_annulled')}
+        />
+      </div>
+      {!withdrawn &&
+        (is_asking ? (
+          <InlineForm name="withdrawal" label={label} onSave={withdraw} onCancel={() => setAsking(false)}>
+            <RequiredField name="withdrawal-reason" label={t('strategy_reason')} value={reason} onChange={setReason} />
+          </InlineForm>
+        ) : (
+          <div class="row">
+            <Button act="decision-withdraw" label={label} run={() => setAsking(true)} />
+          </div>
+        ))}
+    </div>
+  );
+}
+
 /** @param {{api: import('../start/admin_api.js').AdminApi, review: import('../start/admin_api.js').Listed}} props */
 export function ReviewDecisions({ api, review }) {
   const { t, i18n, code } = useDesk(),
@@ -135,30 +166,53 @@ export function ReviewDecisions({ api, review }) {
     addEventListener('focus', load);
     return () => removeEventListener('focus', load);
   }, [load]);
-  /** @param {Decision[]} chosen @param {string} [reason] */
+  const open = decisions?.filter((one) => !recordOf(register, one) && canAccept(one)) ?? [],
+    unchanged = open.filter((one) => changesNothing(register, one)),
+    waiting = open.filter((one) => !unchanged.includes(one) && !lacksMajority(one)),
+    only_unchanged = unchanged.length > 0 && unchanged.length === open.length;
+  const annulled = [
+    ...(decisions ? annulledDecisions(register, review.code, decisions) : []),
+    ...register.decisions.filter(({ decision, withdrawn }) => withdrawn && decision.review === review.code),
+  ];
+  /** Documents also cite the decisions that change nothing, so those are recorded too. @param {Decision[]} chosen @param {string} [reason] */
   async function record(chosen, reason) {
+    /** @param {Decision} decision @param {string} [why_not] */
+    const send = ({ subject, check }, why_not) =>
+      api.decisions.record(code, {
+        review: review.code,
+        subject,
+        check,
+        accept: why_not === undefined,
+        reason: why_not,
+      });
     try {
-      for (const { subject, check } of chosen)
-        await api.decisions.record(code, { review: review.code, subject, check, accept: reason === undefined, reason });
+      for (const decision of chosen) await send(decision, reason);
+      for (const decision of unchanged) await send(decision);
     } finally {
       await Promise.all([store.refresh(), load()]);
     }
   }
-  const waiting = decisions?.filter((one) => !recordOf(register, one) && canAccept(one) && !lacksMajority(one)) ?? [];
   return (
     <section class="stack" data-review={review.code}>
       <h3>{isolated(i18n.pick(review.title).text)}</h3>
-      <Note text={decisions?.length === 0 && t('strategy_review_undecided')} />
+      <Note text={decisions?.length === 0 && annulled.length === 0 && t('strategy_review_undecided')} />
+      {annulled.map((recorded) => (
+        <AnnulledCard key={recorded.entry} recorded={recorded} />
+      ))}
       {decisions?.map((decision) => (
         <DecisionCard key={decision.subject} decision={decision} record={record} />
       ))}
       <ErrorText>{problem || failure}</ErrorText>
       <div class="row">
-        {waiting.length > 1 && (
+        {(waiting.length > 1 || only_unchanged) && (
           <Button
             act="decisions-accept"
             tone="act"
-            label={t('strategy_decisions_accept', { count: waiting.length })}
+            label={
+              only_unchanged
+                ? t('strategy_decisions_record')
+                : t('strategy_decisions_accept', { count: waiting.length })
+            }
             run={() => run(() => record(waiting))}
           />
         )}

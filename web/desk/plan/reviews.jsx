@@ -100,7 +100,7 @@ export function ReviewsSection({ onOpen }) {
   }, [api, key, code]);
   if (!key) return <p>{t('strategy_review_needs_start_page')}</p>;
   if (!reviews) return <ErrorText>{problem}</ErrorText>;
-  const needs_approval = !version || decisions.some(({ entry }) => entry > version.entry);
+  const needs_approval = !version || decisions.some(({ entry, withdrawn }) => !withdrawn && entry > version.entry);
   return (
     <>
       {reviews.map((review) => (

@@ -4,6 +4,7 @@ import { costText, dateText } from '../../shared/answers.js';
 import { inDigits, written } from '../../shared/numbers.js';
 import { joinFacts } from '../components/format.js';
 import { statusText } from '../projects/progress.js';
+import { projectOf } from './decisions.js';
 import { partsOf, textIn } from './register.js';
 
 /** @import {Bound, Completion, Decision, Figure, Indicator, Objective, Project, Reading, Register, Version} from '../../shared/register_types.d.ts' */
@@ -100,6 +101,12 @@ export function verdictText(i18n, indicator) {
   return t(
     verdict === 'met' && indicator.kind === 'milestone' ? 'strategy_reached' : `strategy_verdict_${keyOf(verdict)}`,
   );
+}
+
+/** The project that a review decided about. @param {I18n} i18n @param {Register} register @param {Decision} decision */
+export function decisionTitle(i18n, register, decision) {
+  const project = projectOf(register, decision);
+  return project ? titleOf(i18n, project) : isolated(decision.answers?.what ?? i18n.t('strategy_section_unattached'));
 }
 
 /** The vote behind a review's decision. @param {I18n} i18n @param {Decision} decision */
