@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { wordOf } from '../plan/documents.mjs';
-import { changesOf, record } from '../plan/register.mjs';
+import { changesOf, projectsOf, record } from '../plan/register.mjs';
 import { StrategyDay } from '../plan/strategy_day.mjs';
 import { until } from '../support/until.mjs';
 import { violationsWherePossible } from './room/axe.mjs';
@@ -51,6 +51,7 @@ inEachEngine('the Plan mode', (place) => {
     await day.whole();
     const desk = await editor(t, day);
     assert.equal(await countOf(desk, '[data-gap="background"]'), 1);
+    await desk.seesTextIn('.plan-gaps li:has([data-gap="start"])', '1.1');
     await fill(desk, 'background', 'Exports have halved.\nTanneries are closing.');
     await hasStatus(desk, 'saved');
     assert.equal(await countOf(desk, '[data-gap="background"]'), 0);
@@ -223,11 +224,12 @@ inEachEngine('the Plan mode', (place) => {
     await fill(desk, 'funder', 'Sample fund');
     await fill(desk, 'amount', '59000');
     await desk.picks(field('committed'), 'on');
+    await savesRevision(desk, { reason: 'The fund agreed' });
     await desk.click('[data-act="date-funding"]');
     await desk.fills('[data-field="funding-from"]', '2025-06-01');
     await desk.click('[data-act="funding-date-save"]');
     await seesCount(desk, '[data-form="funding-date"]', 0);
-    await fill(desk, 'amount', '60000');
+    await revises(desk, 'amount', '60000', { reason: 'A typing error' });
     await desk.seesTextIn('body', 'Before that, they count');
     await desk.click('[data-act="correct-funding"]');
     await desk.click('[data-act="funding-date-save"]');
@@ -250,6 +252,76 @@ inEachEngine('the Plan mode', (place) => {
     await desk.fills('[data-field="withdrawal-reason"]', 'Issued too early');
     await desk.click('[data-act="withdrawal-save"]');
     await desk.seesTextIn('[data-report] [data-part="withdrawn"]', 'Issued too early');
+  });
+
+  test('after approval, a new wording or lost funding asks for its reason without interrupting the typing', async (t) => {
+    const day = await StrategyDay.open(t);
+    await day.whole();
+    const subject = (await registerOf(day)).objectives[0].projects[0].id;
+    await record(day.running, {
+      changes: [
+        ...changesOf({ subject }, { lead: 'The university', by: '2020-01' }),
+        ...changesOf({ subject, funding: 'a' }, { name: 'Sample town', amount: '40000', committed: 'on' }),
+      ],
+    });
+    const desk = await editor(t, day);
+    await opensSection(desk, 'versions');
+    await desk.seesTextIn('.plan-gaps li:has([data-gap="past_deadline"])', '1.1');
+    await desk.seesTextIn('[data-part="past-deadlines"]', '1.1');
+    await approves(desk, { body: 'Sample board' });
+
+    await opensSection(desk, '1.1');
+    await fill(desk, 'lead', 'The universty');
+    await hasStatus(desk, 'saved');
+    await revises(desk, 'lead', 'The union', { reason: 'The university left', decided_by: 'Sample committee' });
+    await typeOver(desk, 'description', 'A smaller');
+    await seesCount(desk, '[data-form="revision"]', 1);
+    await desk.page.typeAtCursor(' laboratory');
+    await desk.page.reload();
+    await opensSection(desk, '1.1');
+    assert.equal(await desk.valueIn(field('description')), 'A smaller laboratory');
+    assert.equal(await countOf(desk, '[data-form="revision"] option[value="Sample committee"]'), 1);
+    assert.deepEqual(await violationsWherePossible(desk.page), []);
+    await savesRevision(desk, { reason: 'Less money' });
+    await desk.click('[data-act="remove-funding"]');
+    await savesRevision(desk, { reason: 'The town withdrew' });
+
+    await opensSection(desk, 'versions');
+    for (const text of ['The university', 'The union', 'Sample committee', 'A smaller laboratory'])
+      await desk.seesTextIn('[data-section="versions"]', text);
+    for (const text of ['Sample town', '40,000', 'The town withdrew'])
+      await desk.seesTextIn('[data-difference="funding"]', text);
+  });
+
+  test('a target that equals its baseline gets no verdict without a direction, and Progress marks what is late', async (t) => {
+    const day = await StrategyDay.open(t);
+    await day.whole();
+    const [first, second] = projectsOf(await registerOf(day)).filter(({ planned }) => planned);
+    await record(day.running, {
+      changes: [
+        ...changesOf({ subject: first.id }, { by: '2024-03' }),
+        ...changesOf({ subject: first.id, key: '2024-06-30' }, { status: 'in-progress' }),
+        ...changesOf({ subject: first.id, key: '2024-12-31' }, { status: 'done' }),
+        ...changesOf({ subject: second.id }, { start: '2024-01', by: '2099-01' }),
+      ],
+    });
+    const desk = await editor(t, day);
+    await desk.click('[data-act="add-indicator"]');
+    await fill(desk, 'name', 'Days lost to injuries');
+    await fill(desk, 'baseline', '3');
+    await fill(desk, 'target', '3');
+    await hasStatus(desk, 'saved');
+    await seesCount(desk, '[data-plan-field="bound"] input:not(:checked)', 2);
+    assert.doesNotMatch(await desk.page.eval(() => document.querySelector('[data-target-row]').innerText), /at least/u);
+    await opensSection(desk, 'progress');
+    await entersPeriod(desk, { readings: ['11'] });
+    await desk.seesTextIn('[data-indicator]', 'whether higher or lower is better');
+    await desk.seesTextIn(`[data-progress-project="${first.number}"]`, 'Done after the deadline');
+    await desk.seesTextIn(`[data-progress-project="${second.number}"]`, 'Should have started');
+    await opensSection(desk, 'strategy');
+    await desk.click('[data-act="direction-at-most"]');
+    await opensSection(desk, 'progress');
+    await desk.seesTextIn('[data-indicator]', 'Not met');
   });
 
   test('the first target proposes a name without the figure that the working group wrote', async (t) => {

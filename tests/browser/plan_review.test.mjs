@@ -21,7 +21,8 @@ inEachEngine('a review', (place) => {
       plan = running.code;
     await day.whole();
     const projects = projectsOf(await readRegister(running)),
-      [started, waiting] = [true, false].map((wanted) => projects.find(({ planned }) => planned === wanted)),
+      [started, continued] = projects.filter(({ planned }) => planned),
+      waiting = projects.find(({ planned }) => !planned),
       indicator = { subject: started.id, indicator: 'a' };
     await record(running, {
       changes: [
@@ -54,15 +55,16 @@ inEachEngine('a review', (place) => {
     const chair = await facilitator(t, running),
       motionOn = ({ number }) => items.find(({ kind, title }) => kind === 'vote' && title.en.includes(number)).id;
     await holdVote(running, chair, motionOn(started), [{ choice: 'no' }]);
-    await holdVote(running, chair, motionOn(waiting), [{ choice: 'yes' }]);
+    for (const project of [waiting, continued]) await holdVote(running, chair, motionOn(project), [{ choice: 'yes' }]);
     for (const name of ['mode-plan', 'open-reviewed-plan']) await desk.click(act(name));
     await arrivesInConsole(desk, running, running.code);
+    await seesCount(desk, '[data-decision="continues"]:not(:has(button))', 1);
     await desk.click(`[data-decision="stops"] ${act('decision-decline')}`);
     await desk.fills('[data-field="decline-reason"]', 'Sample contract');
     assert.deepEqual(await violationsWherePossible(desk.page), []);
     await desk.click(act('decline-save'));
     await desk.click(`[data-decision="starts"] ${act('decision-accept')}`);
-    await seesCount(desk, '[data-recorded]', 2);
+    await seesCount(desk, '[data-recorded]', 3);
     await approves(desk, { body: 'Sample board' });
     const { revisions, decisions } = await readRegister(running, 'version=2');
     assert.deepEqual(
@@ -71,7 +73,21 @@ inEachEngine('a review', (place) => {
     );
     assert.equal(decisions.find(({ accepted }) => !accepted).reason, 'Sample contract');
 
+    await chair.act('void', { item: motionOn(waiting), text: 'Sample mistake' });
+    await desk.click(act('record-approval'));
+    await desk.seesTextIn('[data-part="annulled-decisions"]', waiting.number);
+    await opensSection(desk, 'progress');
+    await desk.seesTextIn('[data-part="annulled-decisions"]', waiting.number);
     await opensSection(desk, 'reviews');
+    await desk.click(`[data-recorded="annulled"] ${act('decision-withdraw')}`);
+    await desk.fills('[data-field="withdrawal-reason"]', 'Sample annulment');
+    await desk.click(act('withdrawal-save'));
+    await desk.seesTextIn('[data-recorded="withdrawn"]', 'Sample annulment');
+    assert.deepEqual(
+      (await readRegister(running)).revisions.map(({ is, subject }) => [is, subject]),
+      [['project-dropped', waiting.id]],
+    );
+
     const second = await holdsReview('review-another', 'review-money', 'review-groups');
     assert.match(second.notes('en'), /Spent.*937/u);
     assert.deepEqual(

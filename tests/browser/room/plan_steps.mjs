@@ -45,9 +45,10 @@ export async function approves(desk, { body, date, state = 'now' }) {
 }
 
 /** Submits the form that a change has opened. */
-export async function savesRevision(desk, { reason, from } = {}) {
+export async function savesRevision(desk, { reason, from, decided_by } = {}) {
   if (reason) await desk.fills(field('revision-reason'), reason);
   if (from) await desk.fills(field('revision-from'), from);
+  if (decided_by) await desk.fills(field('revision-decided-by'), decided_by);
   await desk.click(act('revision-save'));
   await seesCount(desk, '[data-form="revision"]', 0);
 }

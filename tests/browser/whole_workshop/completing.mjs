@@ -9,6 +9,7 @@ import { backToConsole, closesProgress } from '../room/projects.mjs';
 
 const ADDED = { vision: 'جلود تُعرف بجودتها', background: 'تراجعت الصادرات إلى النصف', indicator: 'مصانع لديها شهادة' };
 const LATER = { project: 'دليل المصدّرين', reason: 'طلب الممول ذلك' };
+const COMMITTEE = 'اللجنة التوجيهية';
 const NEWS = 'وصلت ثلاثة عروض أسعار';
 
 const registerOf = async (workshop, query = '') => JSON.parse(await workshop.get(`register?${query}`));
@@ -23,6 +24,11 @@ async function complete({ desk, screens }) {
   await desk.click('[data-act="add-indicator"]');
   await plan.fillsPlan(desk, 'name', ADDED.indicator);
   await plan.fillsPlan(desk, 'baseline', '٢');
+  await plan.fillsPlan(desk, 'target', '2');
+  await plan.seesCount(desk, '[data-act="direction-at-least"]', 1);
+  await plan.planIs(desk, 'saved');
+  await screens.lookAt('console', desk.page, 'the question about the direction in Plan');
+  await desk.click('[data-act="direction-at-least"]');
   await plan.fillsPlan(desk, 'target', '40');
   await plan.planIs(desk, 'saved');
   await screens.lookAt('console', desk.page, 'an objective in Plan');
@@ -33,7 +39,7 @@ async function approveAndRevise({ desk, screens }) {
   const { project: title, reason } = LATER;
   await plan.approves(desk, { body: 'الهيئة العامة' });
   await plan.opensSection(desk, '1');
-  await plan.revises(desk, 'target', '30', { reason });
+  await plan.revises(desk, 'target', '30', { reason, decided_by: COMMITTEE });
   await plan.addsProject(desk, { objective: '1', title, cost: '7000', reason });
   await screens.lookAt('console', desk.page, 'an added project in Plan');
   await plan.opensSection(desk, 'versions');
@@ -64,6 +70,8 @@ async function report(workshop) {
     [objectives[0].indicators[0].assessment.percent, totals.spent, ...revisions.map(({ is }) => is).sort()],
     ['25', '12500', 'project-added', 'target'],
   );
+  const deciders = revisions.flatMap(({ causes }) => causes.flatMap(({ decided_by }) => decided_by ?? []));
+  faults.compare('strategy', 'who decided the revisions', deciders, [COMMITTEE]);
 }
 
 /** @param {Workshop} workshop */
