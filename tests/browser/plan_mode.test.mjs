@@ -395,7 +395,7 @@ inEachEngine('the Plan mode', (place) => {
     assert.equal((await registerOf(day)).objectives[0].projects[0].updates[0].news.en, 'The device arrived');
 
     await desk.page.eval(() => location.assign(`?view=projects${location.hash}`));
-    await desk.click('[data-act="open-progress"]');
+    await desk.click('[data-project="1-1"] [data-act="project-progress"]');
     await desk.click('[data-act="report-translations"]');
     await seesCount(desk, '.texts[data-complete]', 1);
   });

@@ -83,9 +83,9 @@ export function printedTexts({ fields, detached, revisions, versions, reports, d
     versions.length > 0 || !(detached.includes(row.subject) || removed.some((one) => isSameRow(one, row)));
   const figures = revisions.filter(({ is }) => is !== 'translation').flatMap(({ before, after }) => [before, after]);
   // An answer of the room keeps the translations that it had when it was approved.
-  const translated = figures.flatMap(({ text }) =>
-    text && Object.keys(text).length > 1 && !text['']?.includes('\n') ? text : [],
-  );
+  const translated = figures
+    .flatMap(({ text }) => (text ? [text] : []))
+    .filter((text) => Object.keys(text).length > 1 && !text['']?.includes('\n'));
   const texts = [
     ...fields.filter((one) => PRINTED.includes(one.field) && isPrinted(one)).map(({ value }) => value),
     ...figures.flatMap(({ text, words, unit }) => [text && !translated.includes(text) ? text[''] : '', words, unit]),
