@@ -126,6 +126,7 @@ test('a proposed name drops the figure of a sentence, but neither a year nor the
     'ISO 9001 for 10 plants': 'ISO 9001 for plants',
     'معالجة ٦٠٪ من الروبة': 'معالجة الروبة',
     '40 شركة في الدليل': 'شركة في الدليل',
+    'تدريب 60 عاملًا': 'تدريب عامل',
     'A laboratory by 2028': '',
     'A 3D printer': '',
     60: '',
