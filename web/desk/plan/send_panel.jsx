@@ -93,10 +93,10 @@ export function SendPanel({ onOpen }) {
         run={() => whenSaved(({ save }) => save('strategy-slides', state, undefined, { lang }))}
       />
       {languages.length > 1 && <MissingTranslations />}
+      <Gaps onOpen={onOpen} />
       <HeadCount />
       {!register.version && <Button act="open-approval" label={t('strategy_approve')} run={() => onOpen('versions')} />}
       <FundingSummary of={register.totals} />
-      <Gaps onOpen={onOpen} />
     </section>
   );
 }
