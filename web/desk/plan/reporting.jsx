@@ -88,8 +88,6 @@ export function Reporting({ date, dated, save, proposeDate }) {
     <>
       <h3>{t('strategy_report')}</h3>
       {dated && omissions(i18n, register, dated).map((text) => <Note key={text} class="warning" text={text} />)}
-      <AnnulledWarning />
-      <UntranslatedReport {...untranslated} />
       <div class="row plan-inline">
         <DayField
           name="report-from"
@@ -106,6 +104,8 @@ export function Reporting({ date, dated, save, proposeDate }) {
           ]}
         />
       </div>
+      <AnnulledWarning />
+      <UntranslatedReport {...untranslated} />
       <Note text={wordingNote(i18n, register.languages, lang)} />
       <ErrorText>{problem}</ErrorText>
       <Differences title={t('strategy_corrections')} list={period?.corrections ?? []} />
