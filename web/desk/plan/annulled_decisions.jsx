@@ -7,7 +7,7 @@ import { createAdminApi } from '../start/admin_api.js';
 import { savedHome } from '../start/home.js';
 import { usePlan } from './context.js';
 import { annulledDecisions } from './decisions.js';
-import { decisionTitle } from './wording.js';
+import { decisionTitle, inPageDirection } from './wording.js';
 
 /** @import {Register} from '../../shared/register_types.d.ts' */
 
@@ -26,7 +26,9 @@ export async function fetchAnnulledWarning(i18n, register) {
       annulled = listed ? annulledDecisions(register, review, listed.decisions) : [];
     titles.push(...annulled.map(({ decision }) => decisionTitle(i18n, register, decision)));
   }
-  return titles.length > 0 ? i18n.t('strategy_annulled_decisions', { projects: joinFacts(...titles) }) : '';
+  return titles.length > 0
+    ? i18n.t('strategy_annulled_decisions', { projects: inPageDirection(i18n, joinFacts(...titles)) })
+    : '';
 }
 
 export function AnnulledWarning() {

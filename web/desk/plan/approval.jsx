@@ -12,7 +12,7 @@ import { DayField, FIRST_DAY, InlineForm, RequiredField } from './forms.jsx';
 import { useOtherPlan } from './other_plan.js';
 import { isProgress } from './period.js';
 import { readTyped, validValue } from './typed_value.js';
-import { sectionTitle } from './wording.js';
+import { inPageDirection, sectionTitle } from './wording.js';
 
 /** @param {{onClose?: () => void}} props */
 export function ApprovalForm({ onClose }) {
@@ -103,7 +103,7 @@ export function ApprovalForm({ onClose }) {
         text={
           overdue.length > 0 &&
           t('strategy_past_deadlines', {
-            projects: joinFacts(...overdue.map(({ id }) => sectionTitle(i18n, shown, id))),
+            projects: inPageDirection(i18n, joinFacts(...overdue.map(({ id }) => sectionTitle(i18n, shown, id)))),
           })
         }
       />

@@ -21,6 +21,9 @@ export const whenText = (i18n, date) => (date.length > 4 ? dateText(i18n, date) 
 /** A text that has only isolates would run from left to right. @param {I18n} i18n */
 const directionMark = ({ dir }) => (dir === 'rtl' ? '\u200f' : '');
 
+/** Facts within a sentence run in the page's direction, whatever script they begin with. @param {I18n} i18n @param {string} text */
+export const inPageDirection = (i18n, text) => text && directionMark(i18n) + text;
+
 /** With all its decimals. @param {I18n} i18n @param {string} value */
 export const numberText = (i18n, value, unit = '') =>
   /^[%٪]$/u.test(unit)
@@ -40,8 +43,10 @@ export function readingText(i18n, { value, reached }, unit = '') {
 }
 
 /** @param {I18n} i18n @param {string} before @param {string} after */
-export const changeText = ({ t }, before, after) =>
-  t('strategy_change', { before: before || t('plan_missing'), after: after || t('plan_missing') });
+export function changeText(i18n, before, after) {
+  const side = (/** @type {string} */ text) => inPageDirection(i18n, text) || i18n.t('plan_missing');
+  return i18n.t('strategy_change', { before: side(before), after: side(after) });
+}
 
 /** One side of a revision. @param {I18n} i18n @param {Figure} figure @param {string} money */
 export const figureText = (

@@ -9,7 +9,7 @@ import { textOfWordFile } from '../../desk/plan/document_text.js';
 import { newsOf, printedTexts, textIn, unchangedVersion } from '../../desk/plan/register.js';
 import { figureInSameUnit, nameWithoutFigure, readAsSameUnit, readTarget } from '../../desk/plan/typed_target.js';
 import { readTyped, typedNumber } from '../../desk/plan/typed_value.js';
-import { numberText } from '../../desk/plan/wording.js';
+import { changeText, numberText } from '../../desk/plan/wording.js';
 
 const REGISTER = { money: 'EUR', limits: { sentence: 400, paragraph: 1300 } };
 const reader = (lang = 'en') => ({ lang, digits: 'latn', t: (key) => key });
@@ -177,4 +177,9 @@ test('a reading in another form of its unit can be confirmed, unless that would 
 test('in Arabic, a number with a unit runs from right to left', () => {
   assert.equal(numberText({ ...reader('ar'), dir: 'rtl' }, '800', 'دولار')[0], '\u200f');
   assert.doesNotMatch(numberText(reader(), '800', 'USD'), /\u200f/u);
+});
+
+test('in Arabic, each side of a change runs from right to left, even if it begins in Latin letters', () => {
+  const i18n = { dir: 'rtl', t: (key, sides) => sides ?? key };
+  assert.deepEqual(changeText(i18n, 'EUR', ''), { before: '\u200fEUR', after: 'plan_missing' });
 });
