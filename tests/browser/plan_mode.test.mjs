@@ -248,6 +248,8 @@ inEachEngine('the Plan mode', (place) => {
     await opensSection(desk, 'versions');
     await desk.seesTextIn('[data-difference="cost"]', 'The tender was higher');
     await desk.seesTextIn('[data-difference="project-added"]', 'A donor offered it');
+    const { causes } = (await registerOf(day)).revisions.find(({ is }) => is === 'funding');
+    assert.deepEqual([...new Set(causes.map(({ reason }) => reason))], ['The fund agreed', 'A typing error']);
     await desk.click('[data-act="withdraw-report"]');
     await desk.fills('[data-field="withdrawal-reason"]', 'Issued too early');
     await desk.click('[data-act="withdrawal-save"]');
@@ -264,6 +266,9 @@ inEachEngine('the Plan mode', (place) => {
         ...changesOf({ subject, funding: 'a' }, { name: 'Sample town', amount: '40000', committed: 'on' }),
       ],
     });
+    const translate = (ar) => day.desk.act('agenda', { what: { translations: { 'Sample vision': { ar } } } });
+    await record(day.running, { changes: changesOf({ subject: 'strategy' }, { vision: 'Sample vision' }) });
+    await translate('جلود معروفة بجودتها');
     const desk = await editor(t, day);
     await opensSection(desk, 'versions');
     await desk.seesTextIn('.plan-gaps li:has([data-gap="past_deadline"])', '1.1');
@@ -291,6 +296,9 @@ inEachEngine('the Plan mode', (place) => {
       await desk.seesTextIn('[data-section="versions"]', text);
     for (const text of ['Sample town', '40,000', 'The town withdrew'])
       await desk.seesTextIn('[data-difference="funding"]', text);
+    await translate('جلود رخيصة');
+    for (const text of ['Vision', 'جلود معروفة بجودتها', 'جلود رخيصة'])
+      await desk.seesTextIn('[data-difference="translation"]', text);
   });
 
   test('a target that equals its baseline gets no verdict without a direction, and Progress marks what is late', async (t) => {
@@ -398,6 +406,25 @@ inEachEngine('the Plan mode', (place) => {
     await desk.click('[data-project="1-1"] [data-act="project-progress"]');
     await desk.click('[data-act="report-translations"]');
     await seesCount(desk, '.texts[data-complete]', 1);
+  });
+
+  test('a lead that is translated for one project is translated for another', async (t) => {
+    const day = await StrategyDay.open(t);
+    await day.whole();
+    await day.desk.act('project', {
+      item: 'tables',
+      round: 1,
+      option: '1-1',
+      set: { lead: { en: 'Sample union' } },
+      was: {},
+    });
+    const desk = await editor(t, day),
+      lead = (await registerOf(day)).objectives[0].projects[0].lead[''];
+    await addsProject(desk, { objective: '1', title: 'Sample fair' });
+    await fill(desk, 'lead', lead);
+    await hasStatus(desk, 'saved');
+    const translationsOf = async () => JSON.parse(await day.running.read('agenda.json')).translations;
+    await until('documents have the translation', async () => (await translationsOf())?.[lead]?.en === 'Sample union');
   });
 
   test('neither a reload, a stopped server nor a second editor loses a text', async (t) => {

@@ -22,7 +22,7 @@ inEachEngine('a review', (place) => {
     await day.whole();
     const projects = projectsOf(await readRegister(running)),
       [started, continued] = projects.filter(({ planned }) => planned),
-      waiting = projects.find(({ planned }) => !planned),
+      [waiting, left_waiting] = projects.filter(({ planned }) => !planned),
       indicator = { subject: started.id, indicator: 'a' };
     await record(running, {
       changes: [
@@ -87,6 +87,11 @@ inEachEngine('a review', (place) => {
       (await readRegister(running)).revisions.map(({ is, subject }) => [is, subject]),
       [['project-dropped', waiting.id]],
     );
+
+    await holdVote(running, chair, motionOn(left_waiting), [{ choice: 'no' }]);
+    await desk.page.eval(() => dispatchEvent(new Event('focus')));
+    await desk.click(act('decisions-accept'));
+    await seesCount(desk, '[data-decision="waits"][data-recorded="accepted"]', 1);
 
     const second = await holdsReview('review-another', 'review-money', 'review-groups');
     assert.match(second.notes('en'), /Spent.*937/u);

@@ -75,8 +75,13 @@ function Backdate({ row, source }) {
   const save = async () => {
     await store.flush();
     const fields = /** @type {const} */ (['name', 'amount', 'committed']);
+    // A revision that only gets another date keeps its reason.
+    const revision = register.revisions.find((one) => one.is === 'funding' && isSameRow(one, row)),
+      { reason, decided_by } = revision?.causes.slice(-1)[0] ?? {};
     await store.perform({
       from,
+      reason,
+      decided_by,
       changes: fields.map((field) => ({ ...row, field, value: store.savedAt({ ...row, field }) })),
     });
     setFrom(null);
