@@ -394,7 +394,8 @@ inEachEngine('the Plan mode', (place) => {
     await desk.seesTextIn('dialog[open]', `would print untranslated: ${before + 2}.`);
     await desk.click('dialog[open] [data-act="report-translations"]');
     await seesCount(desk, '.texts[data-complete]', 1);
-    for (const [kind, words] of Object.entries({ text_plan: 'Work began on time', text_news: 'The device arrived' })) {
+    // A text that reads the same in both languages, as a name may, counts as translated too.
+    for (const [kind, words] of Object.entries({ text_plan: narrative, text_news: 'The device arrived' })) {
       await desk.fills(`[data-text="${kind}"] textarea[lang="en"]`, words);
       await desk.page.eval(() => document.activeElement.blur());
     }
@@ -404,6 +405,7 @@ inEachEngine('the Plan mode', (place) => {
 
     await desk.page.eval(() => location.assign(`?view=projects${location.hash}`));
     await desk.click('[data-project="1-1"] [data-act="project-progress"]');
+    await until('the projects page counts the same', async () => (await missing()) === before);
     await desk.click('[data-act="report-translations"]');
     await seesCount(desk, '.texts[data-complete]', 1);
   });
@@ -411,19 +413,15 @@ inEachEngine('the Plan mode', (place) => {
   test('a lead that is translated for one project is translated for another', async (t) => {
     const day = await StrategyDay.open(t);
     await day.whole();
-    await day.desk.act('project', {
-      item: 'tables',
-      round: 1,
-      option: '1-1',
-      set: { lead: { en: 'Sample union' } },
-      was: {},
-    });
-    const desk = await editor(t, day),
-      lead = (await registerOf(day)).objectives[0].projects[0].lead[''];
+    const lead = (await registerOf(day)).objectives[0].projects[0].lead[''],
+      project = { item: 'tables', round: 1, option: '1-1' };
+    await day.desk.act('project', { ...project, set: { lead: { en: 'Sample union' } }, was: { lead } });
+    assert.equal((await registerOf(day)).objectives[0].projects[0].lead.en, 'Sample union');
+    const desk = await editor(t, day);
     await addsProject(desk, { objective: '1', title: 'Sample fair' });
     await fill(desk, 'lead', lead);
     await hasStatus(desk, 'saved');
-    const translationsOf = async () => JSON.parse(await day.running.read('agenda.json')).translations;
+    const translationsOf = async () => JSON.parse(await day.running.read('comparison.json')).workshop.translations;
     await until('documents have the translation', async () => (await translationsOf())?.[lead]?.en === 'Sample union');
   });
 

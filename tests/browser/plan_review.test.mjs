@@ -52,7 +52,8 @@ inEachEngine('a review', (place) => {
     assert.match(notes('ar'), /قيد التنفيذ/u);
     assert.doesNotMatch(notes('en'), /937|EUR/u);
 
-    const chair = await facilitator(t, running),
+    const review = { ...running },
+      chair = await facilitator(t, running),
       motionOn = ({ number }) => items.find(({ kind, title }) => kind === 'vote' && title.en.includes(number)).id;
     await holdVote(running, chair, motionOn(started), [{ choice: 'no' }]);
     for (const project of [waiting, continued]) await holdVote(running, chair, motionOn(project), [{ choice: 'yes' }]);
@@ -88,7 +89,7 @@ inEachEngine('a review', (place) => {
       [['project-dropped', waiting.id]],
     );
 
-    await holdVote(running, chair, motionOn(left_waiting), [{ choice: 'no' }]);
+    await holdVote(review, chair, motionOn(left_waiting), [{ choice: 'no' }]);
     await desk.page.eval(() => dispatchEvent(new Event('focus')));
     await desk.click(act('decisions-accept'));
     await seesCount(desk, '[data-decision="waits"][data-recorded="accepted"]', 1);

@@ -23,14 +23,14 @@ const REQUEST = 'translate';
 const NOTHING_WRITTEN = { tallies: [], questions: [] };
 
 /**
- * The projects page has no console, so the room's texts come from the agenda file and the register.
+ * The projects page has no console, so the room's texts come from the register, and the translations from the results.
  * @param {I18n} i18n @param {Access} access @returns {Promise<Pick<Printed, 'state' | 'written'>>}
  */
 async function fetchTextsWithoutConsole(i18n, access) {
   const { code, keys } = access,
     api = createAdminApi(i18n, keys.facilitator),
     register = await api.register.read(code),
-    workshop = { ...(await api.agenda(access)), languages: register.languages },
+    { workshop } = /** @type {Pick<State, 'workshop'>} */ (await api.comparison(access)),
     texts = await fetchPlanTexts({ i18n, code, key: keys.facilitator }),
     of_room = partsOf(register).flatMap((one) =>
       'text' in one ? [one.text] : [one.what, one.lead, one.with, one.step, one.sign],
