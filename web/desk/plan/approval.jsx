@@ -5,12 +5,14 @@ import { costText, dateText } from '../../shared/answers.js';
 import { Checkbox } from '../components/fields.jsx';
 import { joinFacts } from '../components/format.js';
 import { Note, Status } from '../components/text.jsx';
+import { AnnulledWarning } from './annulled_decisions.jsx';
 import { useKeptText, usePlan } from './context.js';
 import { lastDownload } from './downloads.js';
 import { DayField, FIRST_DAY, InlineForm, RequiredField } from './forms.jsx';
 import { useOtherPlan } from './other_plan.js';
 import { isProgress } from './period.js';
 import { readTyped, validValue } from './typed_value.js';
+import { inPageDirection, sectionTitle } from './wording.js';
 
 /** @param {{onClose?: () => void}} props */
 export function ApprovalForm({ onClose }) {
@@ -58,6 +60,8 @@ export function ApprovalForm({ onClose }) {
   }
   const is_edited_since =
     choice === 'now' && day === null && states.earlier.plan && states.earlier.plan.content !== register.content;
+  const shown = states[choice]?.plan ?? register,
+    overdue = shown.gaps.find(({ name }) => name === 'past_deadline')?.sections ?? [];
   return (
     <InlineForm name="approval" label={t('strategy_approve_number', { number })} onSave={save} onCancel={onClose}>
       <Note text={t('strategy_approve_about')} />
@@ -93,7 +97,18 @@ export function ApprovalForm({ onClose }) {
           <Status data-part="earlier-plan" text={summaryOf(states.earlier)} />
         </div>
       )}
+      <Note
+        class="warning"
+        data-part="past-deadlines"
+        text={
+          overdue.length > 0 &&
+          t('strategy_past_deadlines', {
+            projects: inPageDirection(i18n, joinFacts(...overdue.map(({ id }) => sectionTitle(i18n, shown, id)))),
+          })
+        }
+      />
       <Note class="warning" text={is_edited_since && t('strategy_edited_since')} />
+      <AnnulledWarning />
     </InlineForm>
   );
 }

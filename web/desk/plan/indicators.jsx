@@ -3,6 +3,7 @@
 import { useRef, useState } from 'preact/hooks';
 import { ButtonRow } from '../components/button.jsx';
 import { Disclosure } from '../components/fields.jsx';
+import { Note } from '../components/text.jsx';
 import { newId, usePlan } from './context.js';
 import { PlanField, PlanSelect } from './fields.jsx';
 import { FIRST, isSameRow, textIn } from './register.js';
@@ -10,29 +11,47 @@ import { ChangeButton, HeldChanges } from './revision.jsx';
 import { BaselineFromRoom } from './room_baseline.jsx';
 import { Rows } from './rows.jsx';
 import { TargetField } from './target_field.jsx';
+import { nameWithoutFigure } from './typed_target.js';
 import { PERCENT } from './typed_value.js';
-import { keyOf, targetText, whenText } from './wording.js';
+import { isolated, keyOf, targetText, whenText } from './wording.js';
 
 /** @import {Owner, Row} from './register.js' */
 
 const KINDS = ['level', 'total', 'milestone'];
 const BOUNDS = ['at-least', 'at-most', 'more-than', 'less-than'];
+const DIRECTIONS = ['at-least', 'at-most'];
 const TARGET_FIELDS = ['target', 'target_words', 'target_date'];
+
+/** @param {{at: import('./register.js').Place}} props */
+function DirectionQuestion({ at }) {
+  const { t, store } = usePlan(),
+    label = t('strategy_direction');
+  return (
+    <div class={store.valueAt(at) ? undefined : 'warning'}>
+      <p>{t('strategy_direction_about')}</p>
+      <PlanSelect
+        {...{ at, label }}
+        act="direction-"
+        options={DIRECTIONS.map((one) => [one, t(`strategy_direction_${keyOf(one)}`)])}
+      />
+    </div>
+  );
+}
 
 /** @param {{row: Row, owner: Owner}} props */
 function IndicatorFields({ row, owner }) {
   const { t, i18n, store, register } = usePlan(),
     [opened, setOpened] = useState([FIRST]),
+    [has_proposed, setProposed] = useState(false),
     taken_unit = useRef('');
   const indicator = owner.indicators.find(({ id }) => id === row.indicator),
     { approved, readings = [], kind = 'level', bound = 'at-least' } = indicator ?? {},
-    given = 'sign' in owner && row.indicator === FIRST ? textIn(i18n, owner.sign) : '';
-  const is_new = !!register.version && !indicator && (!('what' in owner) || !!owner.approved),
-    is_revision = is_new || !!indicator?.in_version,
-    holdIf = (/** @type {boolean} */ waits) => (waits ? /** @type {const} */ ('revision') : undefined),
-    hold = holdIf(is_revision),
-    measure_hold = holdIf(is_revision || readings.length > 0),
-    figure = { row, indicator, hold, onUnit: (/** @type {string} */ unit) => (taken_unit.current = unit) };
+    sign = 'sign' in owner && row.indicator === FIRST ? owner.sign : undefined,
+    given = textIn(i18n, sign),
+    name_at = /** @type {const} */ ({ ...row, field: 'name' });
+  // Another unit or kind asks whether the readings still apply.
+  const measure_hold = readings.length > 0 ? 'revision' : undefined,
+    figure = { row, indicator, onUnit: (/** @type {string} */ unit) => (taken_unit.current = unit) };
   const used = [...register.fields.filter(({ value }) => value), ...store.drafts().map(({ at }) => at)].flatMap(
       (at) => (isSameRow(at, row) && TARGET_FIELDS.includes(at.field) && at.key) || [],
     ),
@@ -50,16 +69,27 @@ function IndicatorFields({ row, owner }) {
     taken_unit.current = '';
     return replaces_it && /^\p{L}/u.test(text) && !PERCENT.test(text) ? `% ${text}` : text;
   }
-  // Without a baseline, nothing tells whether higher or lower is better.
-  const asks_bound =
-      !store.valueAt({ ...row, field: 'baseline' }) &&
-      targets.some((key) => store.valueAt({ ...row, field: 'target', key })),
+  const has_number = targets.some((key) => store.valueAt({ ...row, field: 'target', key }));
+  /** Beside a target, the figure in the working group's sentence would be printed twice. */
+  function proposeName() {
+    const value = nameWithoutFigure(sign?.[''] ?? '');
+    if (!value || has_proposed || has_number || store.valueAt(name_at)) return;
+    setProposed(true);
+    store.type({ at: name_at, typed: value, label: t('strategy_indicator') }, [{ ...name_at, value }]);
+  }
+  const bound_at = /** @type {const} */ ({ ...row, field: 'bound' }),
+    [baseline, own_bound] = [store.valueAt({ ...row, field: 'baseline' }), store.valueAt(bound_at)],
+    numbers = targets.flatMap((key) => store.valueAt({ ...row, field: 'target', key }) ?? []),
+    keeps_level = !!baseline && has_number && numbers.every((one) => Number(one) === Number(baseline));
+  // Nothing tells whether higher or lower is better if the target equals the baseline, or if there is no baseline.
+  const asks_direction =
+      (keeps_level || !!indicator?.needs_direction) && (!own_bound || DIRECTIONS.includes(own_bound)),
+    asks_bound = !baseline && has_number,
     bound_field = (
       <PlanSelect
-        at={{ ...row, field: 'bound' }}
+        at={bound_at}
         label={t('strategy_bound')}
         hint={t('strategy_bound_hint')}
-        hold={hold}
         fallback={bound}
         options={BOUNDS.map((one) => [one, t(`strategy_bound_${keyOf(one)}`)])}
       />
@@ -67,13 +97,19 @@ function IndicatorFields({ row, owner }) {
   return (
     <>
       <PlanField
-        at={{ ...row, field: 'name' }}
+        at={name_at}
         type="sentence"
         label={t('strategy_indicator')}
-        hold={holdIf(is_new)}
         placeholder={given}
-        hint={given && !store.valueAt({ ...row, field: 'name' }) && t('strategy_given_name')}
-      />
+        hint={given && !store.valueAt(name_at) && t('strategy_given_name')}
+      >
+        <Note
+          class="warning small"
+          role="status"
+          data-part="proposed-name"
+          text={has_proposed && store.valueAt(name_at) && t('strategy_proposed_name', { sentence: isolated(given) })}
+        />
+      </PlanField>
       <div class="plan-grid">
         <TargetField
           {...figure}
@@ -84,12 +120,11 @@ function IndicatorFields({ row, owner }) {
           type="date"
           label={t('strategy_baseline_date')}
           placeholder="2026"
-          hold={hold}
         />
       </div>
       {!store.valueAt({ ...row, field: 'baseline' }) &&
         !store.valueAt({ ...row, field: 'baseline_words' }) &&
-        !store.draftAt({ ...row, field: 'baseline' }) && <BaselineFromRoom {...{ row, hold }} />}
+        !store.draftAt({ ...row, field: 'baseline' }) && <BaselineFromRoom row={row} />}
       {targets.map((key) => (
         <div
           key={key}
@@ -100,18 +135,19 @@ function IndicatorFields({ row, owner }) {
           <TargetField
             {...figure}
             target={key}
+            onNumber={proposeName}
+            is_direction_open={asks_direction}
             hint={ifRevised((of) => targetText(i18n, of.targets.find(({ id }) => id === key) ?? {}, of.bound))}
           />
           <PlanField
             at={{ ...row, field: 'target_date', key }}
             type="date"
             label={t('strategy_target_date')}
-            hold={hold}
             hint={ifRevised((of) => whenText(i18n, of.targets.find(({ id }) => id === key)?.date ?? ''))}
           />
         </div>
       ))}
-      {asks_bound && bound_field}
+      {asks_direction ? <DirectionQuestion at={bound_at} /> : asks_bound && bound_field}
       <div class="plan-grid">
         <PlanField
           at={{ ...row, field: 'unit' }}
@@ -120,12 +156,7 @@ function IndicatorFields({ row, owner }) {
           hint={ifRevised(({ unit }) => (typeof unit === 'string' ? unit : (unit[''] ?? '')))}
           rewrite={keepPercent}
         />
-        <PlanField
-          at={{ ...row, field: 'source' }}
-          type="sentence"
-          label={t('strategy_source')}
-          hold={holdIf(is_new)}
-        />
+        <PlanField at={{ ...row, field: 'source' }} type="sentence" label={t('strategy_source')} />
       </div>
       <Disclosure
         act="indicator-details"
@@ -140,7 +171,7 @@ function IndicatorFields({ row, owner }) {
             fallback={kind}
             options={KINDS.map((one) => [one, t(`strategy_kind_${one}`)])}
           />
-          {kind !== 'milestone' && !asks_bound && bound_field}
+          {kind !== 'milestone' && !asks_direction && !asks_bound && bound_field}
         </div>
         {targets.length < register.limits.targets ? (
           <ButtonRow
@@ -150,7 +181,7 @@ function IndicatorFields({ row, owner }) {
           <p class="small soft">{t('strategy_rows_full', { most: register.limits.targets })}</p>
         )}
       </Disclosure>
-      <HeldChanges {...{ row, is_revision }} readings={readings.length} />
+      <HeldChanges row={row} readings={readings.length} />
       {store.savedAt({ ...row, field: 'readings_cleared' }) === 'on' && (
         <ChangeButton
           act="restore-readings"

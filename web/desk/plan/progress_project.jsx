@@ -2,7 +2,6 @@
 
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { costText, dateText } from '../../shared/answers.js';
-import { languageName } from '../../shared/language_choice.js';
 import { Button, ButtonRow } from '../components/button.jsx';
 import { joinFacts } from '../components/format.js';
 import { Chip, Note } from '../components/text.jsx';
@@ -11,7 +10,7 @@ import { usePlan } from './context.js';
 import { PlanField, PlanSelect } from './fields.jsx';
 import { statusOn, updatesOf } from './period.js';
 import { isSameRow } from './register.js';
-import { numberText, titleOf } from './wording.js';
+import { numberText, timingText, titleOf } from './wording.js';
 
 /** @import {Project, Update} from '../../shared/register_types.d.ts' */
 
@@ -20,7 +19,7 @@ const statusOptions = (i18n) => STATUSES.map((one) => [one, statusText(i18n, one
 
 /** @param {{subject: string, update: Omit<Update, 'status'>, is_current: boolean, onSave: () => void}} props the form itself has the fields of the current one */
 function SavedUpdate({ subject, update: { key, day, news }, is_current, onSave }) {
-  const { t, i18n, store, register } = usePlan(),
+  const { t, i18n, store } = usePlan(),
     at = { subject, key },
     hold = 'correction',
     has_news = !!news && !!store.valueAt({ ...at, field: 'news' }),
@@ -54,19 +53,6 @@ function SavedUpdate({ subject, update: { key, day, news }, is_current, onSave }
           />
         </>
       )}
-      {has_news &&
-        register.languages.length > 1 &&
-        register.languages.map((lang) => (
-          <PlanField
-            key={lang}
-            at={{ subject, field: 'news_translation', key: `${key}/${lang}` }}
-            name={`news-${lang}`}
-            type="news"
-            label={languageName(lang)}
-            placeholder={news?.[lang]}
-            hold={hold}
-          />
-        ))}
       <ButtonRow
         list={[
           { act: 'news-save', label: t('save'), run: onSave },
@@ -75,6 +61,15 @@ function SavedUpdate({ subject, update: { key, day, news }, is_current, onSave }
       />
     </div>
   );
+}
+
+/** Says what is late about a project. @param {{project?: Project}} props */
+function Timing({ project }) {
+  const { t, i18n } = usePlan(),
+    { overdue, start_overdue, completion } = project ?? {};
+  if (overdue) return <Chip class="chip-kept" text={t('track_overdue')} />;
+  if (start_overdue) return <Chip class="chip-kept" text={t('strategy_start_overdue')} />;
+  return <Chip class={completion?.timing === 'late' ? 'chip-kept' : ''} text={timingText(i18n, 'done', completion)} />;
 }
 
 /** @param {{project: Project, dated?: Project, date: string, is_focused: boolean, onSave: () => void}} props `dated` is the project as of `date` */
@@ -108,8 +103,7 @@ export function ProjectProgress({ project, dated, date, is_focused, onSave }) {
       <tr>
         <th scope="row">
           <p>
-            {title}{' '}
-            <Chip class="chip-kept" text={(date < register.today ? dated : project)?.overdue && t('track_overdue')} />
+            {title} <Timing project={date < register.today ? dated : project} />
           </p>
         </th>
         <td data-label={t('track_state')}>

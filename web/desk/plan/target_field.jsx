@@ -4,6 +4,7 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import { ButtonRow } from '../components/button.jsx';
 import { TextField } from '../components/fields.jsx';
 import { joinFacts } from '../components/format.js';
+import { isCommitment } from './commitments.js';
 import { usePlan } from './context.js';
 import { Conflict } from './fields.jsx';
 import { isSamePlace, isSameRow } from './register.js';
@@ -15,8 +16,8 @@ import { targetText } from './wording.js';
 /** @import {Bound, Change, Indicator} from '../../shared/register_types.d.ts' */
 /** @import {Place, Row} from './register.js' */
 
-/** @param {{row: Row, target?: string, indicator?: Indicator, hold?: 'revision', hint?: string | false, onUnit: (unit: string) => void}} props without the id of a `target`, it is the baseline */
-export function TargetField({ row, target, indicator, hold, hint, onUnit }) {
+/** @param {{row: Row, target?: string, indicator?: Indicator, is_direction_open?: boolean, hint?: string | false, onUnit: (unit: string) => void, onNumber?: () => void}} props without the id of a `target`, it is the baseline */
+export function TargetField({ row, target, indicator, is_direction_open, hint, onUnit, onNumber }) {
   const { t, i18n, store, register } = usePlan(),
     label = t(target ? 'strategy_target' : 'strategy_baseline');
   /** @type {Place[]} */
@@ -58,7 +59,7 @@ export function TargetField({ row, target, indicator, hold, hint, onUnit }) {
   }
   /** @param {string} typed */
   function enter(typed, meaning = read(typed)) {
-    if ('problem' in meaning) return store.type({ at, typed, label, hold, ...meaning }, []);
+    if ('problem' in meaning) return store.type({ at, typed, label, ...meaning }, []);
     /** @type {Change[]} */
     const changes = [
       { ...at, value: meaning.value },
@@ -68,18 +69,19 @@ export function TargetField({ row, target, indicator, hold, hint, onUnit }) {
     if (meaning.bound) changes.push({ ...bound_at, value: meaning.bound });
     last.current = { typed, unit: '', ...meaning };
     if (meaning.unit) onUnit(meaning.unit);
+    if (meaning.value) onNumber?.();
     const before = describe(
         { value: store.savedAt(at) ?? '', words: store.savedAt(words_at) ?? '' },
         meaning.bound && indicator?.bound,
       ),
-      own_hold = meaning.unit && indicator?.readings.length ? 'revision' : hold;
+      hold = meaning.unit && indicator?.readings.length ? 'revision' : undefined;
     return store.type(
-      { at, typed, label, hold: own_hold, summary: [before, describe(meaning, meaning.bound, meaning.unit)] },
+      { at, typed, label, hold, summary: [before, describe(meaning, meaning.bound, meaning.unit)] },
       changes,
     );
   }
   // The unit is often entered after the figure, and decides what the figure's words mean.
-  const settled_unit = hold ? unit : (store.savedAt(unit_at) ?? ''),
+  const settled_unit = isCommitment(register, at) ? unit : (store.savedAt(unit_at) ?? ''),
     read_in = useRef(settled_unit),
     is_percent_in_words = !value && /^[-\p{Nd}.,٫ ]+[%٪]$/u.test(words) && !/.-/u.test(words);
   useLayoutEffect(() => {
@@ -107,7 +109,9 @@ export function TargetField({ row, target, indicator, hold, hint, onUnit }) {
     ? readAsSameUnit(i18n, shown, register, { units: [unit], is_baseline: !target })
     : undefined;
   const understood = value
-    ? t('strategy_understood', { meaning: describe({ value, words }, bound || (draft ? '' : indicator?.bound)) })
+    ? t('strategy_understood', {
+        meaning: describe({ value, words }, bound || (draft || is_direction_open ? '' : indicator?.bound)),
+      })
     : words && t('strategy_understood_words');
   return (
     <div class="field" data-plan-field={at.field}>
