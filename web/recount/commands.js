@@ -453,7 +453,7 @@ function amend(item, entry) {
       round: voted.round,
       ballots: keptBallots(voted),
       changes_meaning: entry.changes_meaning === true,
-      is_after_close: item.rounds.at(-1)?.status !== 'open',
+      is_after_close: item.rounds[item.rounds.length - 1]?.status !== 'open',
     });
   if (option) option.text = entry.text;
   else item.title = entry.text;

@@ -5,12 +5,12 @@ import { costText, dateText } from '../../shared/answers.js';
 import { Button, ButtonRow } from '../components/button.jsx';
 import { joinFacts } from '../components/format.js';
 import { Chip, Note } from '../components/text.jsx';
-import { STATUSES, statusText } from '../projects/progress.js';
+import { lateCompletionText, STATUSES, statusText } from '../projects/progress.js';
 import { usePlan } from './context.js';
 import { PlanField, PlanSelect } from './fields.jsx';
 import { statusOn, updatesOf } from './period.js';
 import { isSameRow } from './register.js';
-import { numberText, timingText, titleOf } from './wording.js';
+import { numberText, titleOf } from './wording.js';
 
 /** @import {Project, Update} from '../../shared/register_types.d.ts' */
 
@@ -68,8 +68,8 @@ function Timing({ project }) {
   const { t, i18n } = usePlan(),
     { overdue, start_overdue, completion } = project ?? {};
   if (overdue) return <Chip class="chip-kept" text={t('track_overdue')} />;
-  if (start_overdue) return <Chip class="chip-kept" text={t('strategy_start_overdue')} />;
-  return <Chip class={completion?.timing === 'late' ? 'chip-kept' : ''} text={timingText(i18n, 'done', completion)} />;
+  if (start_overdue) return <Chip class="chip-kept" text={t('track_start_overdue')} />;
+  return <Chip class={completion?.timing === 'late' ? 'chip-kept' : ''} text={lateCompletionText(i18n, completion)} />;
 }
 
 /** @param {{project: Project, dated?: Project, date: string, is_focused: boolean, onSave: () => void}} props `dated` is the project as of `date` */

@@ -89,17 +89,17 @@ export function isEased({ assessment, approved }) {
   return approved.assessment.verdict !== 'met' || (isOnTime(assessment) && !isOnTime(approved.assessment));
 }
 
-/** '' if it was on time. @param {I18n} i18n @param {'met' | 'done'} what @param {Completion} [completion] */
-export const timingText = (i18n, what, completion) =>
+/** '' if it was on time. @param {I18n} i18n @param {Completion} [completion] */
+const lateTargetText = (i18n, completion) =>
   !completion || completion.timing === 'on-time'
     ? ''
-    : i18n.t(`strategy_timing_${what}_${completion.timing}`, { date: whenText(i18n, completion.by) });
+    : i18n.t(`strategy_timing_met_${completion.timing}`, { date: whenText(i18n, completion.by) });
 
 /** '' until there is a verdict. @param {I18n} i18n @param {Indicator} indicator */
 export function verdictText(i18n, indicator) {
   const { t } = i18n,
     { verdict, completion } = indicator.assessment,
-    timing = timingText(i18n, 'met', completion);
+    timing = lateTargetText(i18n, completion);
   if (verdict === 'none' || verdict === 'not-due') return '';
   if (isEased(indicator)) return joinFacts(t('strategy_revised_met'), timing);
   if (timing) return timing;
