@@ -3,6 +3,7 @@
 #include "server/disclosure/idea_board.hpp"
 #include "server/disclosure/sensitive_sums.hpp"
 #include "server/record/plan/details.hpp"
+#include "server/record/plan/totals.hpp"
 #include "server/record/results/round_filter.hpp"
 #include "server/record/state/answer_limits.hpp"
 #include "server/record/state/command_refusal.hpp"
@@ -86,6 +87,7 @@ strategy_plan exported_plan(const workshop& state, audience reader, const plan_q
     strategy_plan plan = plan_at(state, query, {}, has_content);
     if (!has_content) remove_unpublished_reasons(plan);
     withhold_sensitive_baselines(state, plan, reader);
+    if (!is_staff(reader)) planning::ignore_spending(plan);
     return plan;
 }
 

@@ -3,6 +3,7 @@
 #include "server/disclosure/rules.hpp"
 #include "server/disclosure/sensitive_sums.hpp"
 #include "server/record/plan/reviews.hpp"
+#include "server/record/plan/totals.hpp"
 #include "server/record/results/current_attendance.hpp"
 #include "server/record/results/round_filter.hpp"
 
@@ -244,6 +245,7 @@ strategy_plan visible_workshop::plan(const plan_query& query) const {
     strategy_plan plan = plan_from_known_results(*state_, who_, query, has_content);
     if (!has_content) remove_unpublished_reasons(plan);
     if (has_content && !is_staff(who_)) withhold_sensitive_baselines(*state_, plan, who_);
+    if (!is_staff(who_)) planning::ignore_spending(plan);
     return plan;
 }
 

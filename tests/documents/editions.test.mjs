@@ -90,6 +90,21 @@ test('the command line, on another day, writes the same bytes as the server', as
   }
 });
 
+test('a report of 0.7.0 keeps its figures, and says in one line what its download corrects', async (t) => {
+  const { workshop, text } = await open(t, 'reviewed_plan'),
+    earlier = await text('progress.docx?report=4'),
+    { from, to } = (await readRegister(workshop)).reports[3];
+  assert.match(earlier, /2 of 4 \/ Approved targets met, of those due\nMet after the deadline: 1/);
+  assert.match(earlier, /Still needed: 534,000 EUR/);
+  assert.match(earlier, /^This download corrects verdicts.* still needed was 558,000 EUR\.$/m);
+  assert.doesNotMatch(await text('strategy.docx?version=1'), /This download corrects/);
+
+  await record(workshop, { issue: { number: 5, from, to } });
+  const again = await text('progress.docx?report=5');
+  assert.match(again, /1 of 4 \/ Approved targets met on time[^]*Still needed: 558,000 EUR/);
+  assert.doesNotMatch(again, /This download corrects/);
+});
+
 test('a draft and a withdrawn document say so', async (t) => {
   const { workshop, text } = await open(t);
   assert.match(
@@ -121,7 +136,7 @@ test('public outputs never have spending, and lose the organisers’ texts when 
     outputs = async () => [await page(), await text('report.html'), await text('report.html?version=2')];
   for (const shown of await outputs()) {
     assert.match(shown, /lowest tender/);
-    assert.doesNotMatch(shown, /340,000|33,000|394,000|Over budget/);
+    assert.doesNotMatch(shown, /340,000|33,000|394,000|496,000|Over budget|Spent/);
   }
   await record(workshop, { changes: changesOf({ subject: 'strategy' }, { published: 'off' }) });
   for (const shown of [...(await outputs()), await page('as=adopted')])
@@ -154,7 +169,7 @@ test('a review’s decisions are printed with their votes, and the first version
     assert.doesNotMatch(shown, /(Shared boiler|Trade fair stand)[^|\n]*(organisers|not selected|selected by)/i);
     assert.match(shown, /Version 1.*550,000/);
   }
-  assert.match(report, /2 of 4 \/ Approved targets met, of those due\nVersion 1: 1 of 4/);
+  assert.match(report, /2 of 4 \/ Approved targets met, of those due\n.*\nVersion 1: 1 of 4/);
   assert.match(minutes, /^Votes: .*Trade fair stand.*\(3\) · Radio campaign \(2\)/m);
   assert.ok(minutes.includes(`Review of version 2 of the plan of workshop ${workshop.code}`));
   assert.deepEqual(await download(workshop.review, 'strategy.docx'), await download(workshop.review, 'minutes.docx'));
@@ -182,7 +197,7 @@ test('after a review, the money adds up and the organisers’ later edits are th
   for (const shown of [report, strategy]) {
     assert.match(
       shown,
-      /Committed: 300,000 EUR. Still needed: 542,000 EUR. A further 11,000 EUR.*may already have been spent/,
+      /Committed: 300,000 EUR. Still needed: 566,000 EUR. .* A further 11,000 EUR.*may already have been spent/,
     );
     assert.match(shown, /New projects competed for places/);
     assert.doesNotMatch(shown, /311,000|\| 11,000 \|/);

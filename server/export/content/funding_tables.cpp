@@ -35,9 +35,12 @@ bool need_follows_spending(const plan_project& project) {
     return now.needed != estimated.needed || now.surplus != estimated.surplus;
 }
 
+// A public document says that it omits spending, whether or not that would change its figure.
 void note_spending(const voice& in, const strategy_plan& plan, std::vector<std::string>& to) {
-    if (std::ranges::any_of(
-            planned_projects(plan), [](const plan_project* one) { return need_follows_spending(*one); }))
+    const std::vector<const plan_project*> projects = planned_projects(plan);
+    if (plan.is_tracked && !plan.period && std::ranges::any_of(projects, &plan_project::ignores_spending))
+        to.emplace_back(in(words::funding_ignores_spending));
+    if (std::ranges::any_of(projects, [](const plan_project* one) { return need_follows_spending(*one); }))
         to.emplace_back(in(words::funding_follows_spending));
 }
 

@@ -38,8 +38,7 @@ void take_corrected_spelling(plan_indicator& approved, const plan_indicator& now
 // A report of release 0.7.0 keeps the amount that it gave as still needed.
 void keep_issued_need(strategy_plan& report, plan_period& period) {
     const cost_band with_spending = report.totals.funding.needed;
-    for_each_project(report, [](plan_project& one) { one.ignores_spending = true; });
-    report.totals.funding = funding_of(report);
+    ignore_spending(report);
     if (report.totals.funding.needed != with_spending) period.needed_with_spending = with_spending;
 }
 

@@ -91,6 +91,11 @@ void planning::add_totals(strategy_plan& plan) {
     if (plan.dropped_projects > 0) plan.remaining_cost = plan.totals.cost;
 }
 
+void planning::ignore_spending(strategy_plan& plan) {
+    for_each_project(plan, [](plan_project& one) { one.ignores_spending = true; });
+    plan.totals.funding = funding_of(plan);
+}
+
 plan_totals subtotals_of(const plan_objective& objective) {
     strategy_plan alone;
     alone.objectives.push_back(objective);
