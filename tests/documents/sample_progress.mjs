@@ -8,6 +8,7 @@ const TEXTS = {
   tender: text(
     'جاء أدنى عطاء أعلى من التقدير | The lowest tender was above the estimate | L’offre la plus basse dépassait l’estimation',
   ),
+  grant: text('وُقّعت اتفاقية المنحة | The grant agreement was signed | La convention de subvention a été signée'),
   reach: text(
     'أغلقت ورش كثيرة في الصيف | Many workshops closed for the summer | Beaucoup d’ateliers ont fermé pendant l’été',
   ),
@@ -52,7 +53,7 @@ export async function recordSampleProgress(day, calendar, year) {
 
   await calendar.turnTo(`${year}-07-09`, day);
   for (const number of ['1.1', '2.1'])
-    await set(number, { funding: '1' }, { committed: 'on' }, { from: `${year}-03-01` });
+    await set(number, { funding: '1' }, { committed: 'on' }, { from: `${year}-03-01`, reason: TEXTS.grant.ar });
   await report(
     1,
     `${year}-01-01`,
@@ -63,8 +64,9 @@ export async function recordSampleProgress(day, calendar, year) {
   );
 
   await calendar.turnTo(`${year}-12-31`, day);
-  await set('1.1', {}, { cost: '104000' }, { from: `${year}-08-03`, reason: TEXTS.tender.ar });
-  await set('1.1', { funding: '0' }, { amount: '44000' }, { from: `${year}-08-03` });
+  const tender = { from: `${year}-08-03`, reason: TEXTS.tender.ar, decided_by: TEXTS.body.ar };
+  await set('1.1', {}, { cost: '104000' }, tender);
+  await set('1.1', { funding: '0' }, { amount: '44000' }, tender);
   await set('1.2', { indicator: '0', key: '0' }, { target: '35' }, { from: `${year}-09-14`, reason: TEXTS.reach.ar });
   await report(
     2,
