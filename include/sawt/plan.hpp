@@ -249,6 +249,7 @@ struct plan_cause {
     std::string reason{};                       // "" if none was given, or the reader may not see it
     std::optional<review_decision> decision{};  // if it is an accepted decision of a review
     std::string decided_by{};                   // "" like `reason`
+    std::string entered_on{};                   // the day on which it was typed
 };
 
 // A revision since the approval, or a correction to the figures of the previous report.
@@ -303,6 +304,12 @@ struct version_summary {
     std::vector<plan_difference> revisions{};  // since the one before it
 };
 
+// How the figures of a withdrawn report differ from those that are now on record for its last day.
+struct withdrawn_figures {
+    issued_report report{};
+    std::vector<plan_difference> corrections{};
+};
+
 // A progress report, issued or not.
 struct plan_period {
     std::string from{}, to{};  // `from` is "" if there is neither an earlier report nor an approval
@@ -311,6 +318,9 @@ struct plan_period {
     std::vector<plan_difference> corrections{};   // made after `previous` was issued, to what it reported
     std::vector<issued_report> withdrawn{};       // by then, and not yet covered by `previous`
     std::vector<plan_difference> lost_funding{};  // that `previous` reported as committed
+
+    std::vector<plan_difference> funding_lost_later{};     // after `to`, as far as it is known
+    std::vector<withdrawn_figures> corrected_withdrawn{};  // those that cover this period or the previous one
 
     // Of a report with the earlier rules, if counting what was spent gives another figure than it printed.
     std::optional<cost_band> needed_with_spending{};
@@ -364,12 +374,16 @@ struct strategy_plan {
     std::vector<plan_difference> revisions{};  // since `version`. Of a version itself: since the one before it
     std::optional<plan_period> period{};       // if a day or a report was asked for
     std::vector<review_decision> decisions{};  // of all reviews so far, accepted or declined, oldest first
-    std::vector<version_summary>
-        versions{};  // `version` and those that led to it, oldest first; empty if it is the first
+
+    // The versions so far, oldest first; empty if `version` is the only one. It includes withdrawn ones, unless they
+    // were withdrawn on the day on which they were recorded and before any report.
+    std::vector<version_summary> versions{};
 
     // The first day that has not ended, for is_overdue and assess. It is `today` in the live plan, and the next day
     // in a plan as of a day, which covers that whole day.
     std::string running_day{};
+
+    std::vector<plan_difference> changes_since_withdrawn{};  // since the last of `versions`, if all are withdrawn
 };
 
 // Which plan plan_at gives. The default is the current one with everything that was recorded.

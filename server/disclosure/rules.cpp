@@ -70,6 +70,7 @@ void remove_unpublished_reasons(strategy_plan& plan) {
             }
     };
     clear(plan.revisions);
+    clear(plan.changes_since_withdrawn);
     for (version_summary& one : plan.versions) {
         clear(one.revisions);
         if (one.version.withdrawn) one.version.withdrawn->reason.clear();

@@ -83,8 +83,11 @@ void withhold_sensitive_baselines(const workshop& state, strategy_plan& plan, au
         if (!is_staff(reader)) std::erase_if(changes, [](const plan_difference& one) { return one.is_confidential; });
     };
     withhold(plan.revisions);
+    withhold(plan.changes_since_withdrawn);
     for (version_summary& one : plan.versions) withhold(one.revisions);
-    if (plan.period) withhold(plan.period->corrections);
+    if (!plan.period) return;
+    withhold(plan.period->corrections);
+    for (withdrawn_figures& one : plan.period->corrected_withdrawn) withhold(one.corrections);
 }
 
 }  // namespace sawt::disclosure

@@ -21,7 +21,9 @@ function verdictOf(targets, reading, hasEnded) {
 function targetTiming(readings, { date, value }) {
   const meets = (one) => Number(one.value) >= Number(value),
     last_in_time = readings.findLast(({ key }) => key <= date);
-  if (last_in_time?.key.startsWith(date.slice(0, 4)) && meets(last_in_time)) return 'on-time';
+  const [year, month] = date.split('-').map(Number),
+    earliest = new Date(Date.UTC(year, month - 3)).toISOString().slice(0, 7);
+  if (last_in_time?.key >= earliest && meets(last_in_time)) return 'on-time';
   return readings.some((one) => one.key >= date && !meets(one)) ? 'late' : 'unconfirmed';
 }
 

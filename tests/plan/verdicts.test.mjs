@@ -21,8 +21,8 @@ async function planInDecember(t, changes) {
     running,
     read: () => readRegister(running, 'date=2025-12-31'),
     change: (place, values) => record(running, { changes: changesOf(place, values) }),
-    async report() {
-      const file = Buffer.from(await (await call(running, 'progress.docx?lang=en')).arrayBuffer());
+    async report(query = '') {
+      const file = Buffer.from(await (await call(running, `progress.docx?lang=en${query}`)).arrayBuffer());
       return wordText(file)
         .replace(/\p{Cf}/gu, '')
         .replaceAll('\u00a0', ' ');
@@ -42,10 +42,12 @@ const TARGETS = [
   ['total', 'at-most', { '12-31': '39' }, 'on-time 2025-12-31'],
   ['milestone', null, { '06-30': 'off', '09-30': 'on', '12-31': 'on' }, 'late 2025-09-30'],
   ['milestone', null, { '04-30': 'off', '09-30': 'on' }, 'unconfirmed 2025-09-30'],
+  ['level', 'at-most', { '02-28': '39' }, 'unconfirmed 2025-02-28'],
+  ['level', 'at-most', { '03-01': '39' }, 'on-time 2025-03-01'],
 ];
 
 test('every kind of indicator is late only if a reading shows it, and the headline counts what was on time', async (t) => {
-  const placeOf = (at, key) => ({ subject: ENERGY, indicator: `i${at}`, key }),
+  const placeOf = (at, key) => ({ subject: at < 10 ? ENERGY : ROOFS, indicator: `i${at}`, key }),
     plan = await planInDecember(
       t,
       TARGETS.flatMap(([kind, bound], at) => [
@@ -56,13 +58,18 @@ test('every kind of indicator is late only if a reading shows it, and the headli
   for (const [at, [, bound, readings]] of TARGETS.entries())
     for (const [day, value] of Object.entries(readings))
       await plan.change(placeOf(at, `2025-${day}`), { [bound ? 'reading' : 'reached']: value });
-  const { indicators } = (await plan.read()).objectives[0];
+  const [energy] = (await plan.read()).objectives,
+    indicators = [...energy.indicators, ...energy.projects[0].indicators];
   assert.deepEqual(
     indicators.map(({ assessment: { completion } }) => `${completion.timing} ${completion.by}`),
     TARGETS.map((one) => one[3]),
   );
   const report = await plan.report();
-  assert.match(report, /3 of 10 \/ Approved targets met on time, of those due\nMet after the deadline: 5\n[^\n]*: 2/);
+  assert.match(report, /4 of 12 \/ Approved targets met on time, of those due\nMet after the deadline: 5\n[^\n]*: 3/);
+  assert.match(
+    report,
+    /Indicator 10\s+Target: at most 40 by May 2025 \(Reached by 28 February 2025 · No recent reading\)/,
+  );
   assert.match(report, /Indicator 1 [^\n]*\| Met after the deadline \/ Reached by 30 September 2025/);
   assert.match(report, /Indicator 2 [^\n]*\| Reached by 31 December 2025/);
 });
@@ -80,7 +87,10 @@ test('a project is compared with its approved deadline and its start', async (t)
   for (const subject of [ROOFS, SHOWROOM]) await plan.change({ subject }, { by: '2026-06' });
 
   const report = await plan.report();
-  assert.match(report, /2 of 3 \/ Projects done\nDone after the deadline: 1\n[^\n]*on time: 1/);
+  assert.match(
+    report,
+    /2 of 3 \/ Projects done\nDone after the deadline: 1\n[^\n]*on time: 1\nPast the approved deadline: 1/,
+  );
   assert.match(report, /Solar roofs \| Done after the deadline \/ Done by 20 December 2025/);
   assert.match(report, /Energy audits \| Done by 20 April 2025/);
   assert.match(report, /Sales showroom\s+Not done by the approved deadline \(October 2025\).* planned for June 2025/);
@@ -157,4 +167,42 @@ test('a reading is doubtful once it covers twice the planned distance', async (t
     projectsOf(await readRegister(running))[0].indicators.map((one) => `${one.doubtful_from} ${one.doubtful_upto}`),
     ['70 undefined', 'undefined 20', '80 undefined', 'undefined undefined'],
   );
+});
+
+test('withdrawing versions and reports, and backdating new ones, erases nothing that they said', async (t) => {
+  const place = { subject: ENERGY, indicator: 'a' },
+    source = { subject: ROOFS, funding: 'a' },
+    plan = await planInDecember(t, [
+      ...changesOf(place, { name: 'Firms', baseline: '0' }),
+      ...changesOf({ ...place, key: '0' }, { target: '40', target_date: '2025-05' }),
+      ...changesOf(source, { name: 'Municipality', amount: '60000', committed: 'on' }),
+    ]),
+    send = (set) => record(plan.running, set);
+  await plan.change({ ...place, key: '2025-05-31' }, { reading: '28' });
+  await plan.change({ ...place, key: '2025-06-30' }, { reading: '11' });
+  await send({ issue: { number: 1, from: FIRST_DAY, to: '2025-06-30' } });
+  await plan.change({ ...place, key: '2025-06-30' }, { reading: null });
+  await plan.change({ ...place, key: '0' }, { target: '25' });
+  await plan.change({ subject: AUDITS }, { by: '2026-06' });
+  for (const withdraw of [{ report: 1 }, { version: 1 }]) await send({ withdraw, reason: 'Clerical error' });
+  const eased = /Target \/ Entered on 31 December 2025, after it was due \| Firms[^]*at least 40[^]*at least 25/;
+  assert.match(await plan.report(), new RegExp(`Withdrawn on 31 December 2025: Clerical error\n[^#]*${eased.source}`));
+
+  await send({ approve: { number: 2, body: 'Mistake', date: FIRST_DAY } });
+  await send({ withdraw: { version: 2 }, reason: 'Wrong body' });
+  await send({ approve: { number: 3, body: 'Board', date: FIRST_DAY } });
+  await send({ issue: { number: 2, from: FIRST_DAY, to: '2025-06-30' } });
+  await plan.change(source, { removed: 'on' });
+  const report = await plan.report('&date=2025-12-30');
+  for (const wanted of [
+    /Version 3 · Approved by Board on 4 March 2024 · Recorded on 31 December 2025/,
+    /1 of 1 \/ Approved targets met[^|]*Version 1: 0 of 1/,
+    /\| Version 1 \| Board \/ Withdrawn on 31 December 2025: Clerical error/,
+    eased,
+    /Corrections to report 1[^#]*Clerical error[^#]*Firms[^#]*\| 11 \/ 30 June 2025 \| – \|/,
+    /Energy audits[^|]*\| Not started \| June 2026[^|]*Version 1: March 2025/,
+    /Reduced after this period: Municipality: 60,000 EUR\. Committed now: 0 EUR/,
+  ])
+    assert.match(report, wanted);
+  assert.doesNotMatch(report, /Mistake/, 'a version that was withdrawn at once, and never used, is not listed');
 });

@@ -8,6 +8,7 @@
 #include "server/export/html.hpp"
 #include "server/export/words.hpp"
 #include "server/export/content/sheet_text.hpp"
+#include "server/record/plan/dates.hpp"
 
 #include <algorithm>
 #include <map>
@@ -152,6 +153,15 @@ std::vector<strategy_cell> change_row(const voice& in, const strategy_plan& plan
         changed_figure(in, of.before, of, plan.money), changed_figure(in, of.after, of, plan.money)};
 }
 
+// Moving or easing a commitment that was already due hides that it was missed.
+std::string entered_late_note(const voice& in, const plan_difference& of) {
+    using kind = plan_difference::kind;
+    const bool is_due_date = of.is == kind::deadline || of.is == kind::target || of.is == kind::indicator_removed;
+    if (!is_due_date || of.before.date.empty() || of.causes.empty()) return {};
+    const std::string& entered = of.causes.back().entered_on;
+    return entered > planning::last_day_of(of.before.date) ? in(words::change_entered_late, due_text(in, entered)) : "";
+}
+
 strategy_part listed_revisions(
     const voice& in, const strategy_plan& plan, const std::vector<plan_difference>& revisions) {
     strategy_part part = table_part(in, plan.is_version ? words::changes_since_version : words::changes_since_approval,
@@ -162,6 +172,7 @@ strategy_part listed_revisions(
         auto& row = part.table.rows.emplace_back(change_row(in, plan, one));
         const auto [who, why] = change_causes(in, one);
         row.insert(row.end(), {who, why});
+        row.front().note = entered_late_note(in, one);
     }
     return part;
 }
@@ -199,8 +210,12 @@ strategy_part approved_versions_part(const voice& in, const strategy_plan& plan)
     part.table.amount_columns = 2;
     for (const version_summary& one : plan.versions)
         part.table.rows.push_back({plain_cell(version_label(in, one.version)),
-            {or_dash(in.translation(one.version.body)), due_text(in, one.version.date)}, plain_cell(one.version.check),
-            plain_cell(in.number(one.projects)), plain_cell(known_cost_text(in, one.cost, plan.money))});
+            {.text = or_dash(in.translation(one.version.body)),
+                .beneath =
+                    joined_nonempty({due_text(in, one.version.date), later_recording_text(in, one.version)}, "\n"),
+                .note = withdrawal_text(in, one.version)},
+            plain_cell(one.version.check), plain_cell(in.number(one.projects)),
+            plain_cell(known_cost_text(in, one.cost, plan.money))});
     return part;
 }
 
@@ -226,17 +241,27 @@ std::string approved_title_note(const voice& in, const strategy_plan& plan, cons
     return {};
 }
 
+std::string first_deadline_note(const voice& in, const strategy_plan& plan, const plan_project& of) {
+    for (std::size_t i = 1; i < plan.versions.size(); ++i)
+        for (const plan_difference& one : plan.versions[i].revisions)
+            if (one.is == plan_difference::kind::deadline && one.subject == of.subject && !one.before.date.empty())
+                return in(words::pair, version_label(in, plan.versions[i - 1].version), due_text(in, one.before.date));
+    return {};
+}
+
 std::string lost_funding_text(const voice& in, const strategy_plan& plan, const plan_project& of) {
-    if (!plan.period || !plan.period->previous) return {};
+    if (!plan.period) return {};
     std::vector<std::string> texts;
-    for (const plan_difference& one : plan.period->lost_funding) {
-        if (one.subject != of.subject) continue;
+    const auto add = [&](word sentence, const plan_difference& one) {
+        if (one.subject != of.subject) return;
         const bool is_committed = one.after.amount && one.after.is_committed.value_or(false);
-        texts.push_back(in(words::funding_lost, changed_source(in, one.before, one, plan.money).text,
+        texts.push_back(in(sentence, changed_source(in, one.before, one, plan.money).text,
             money_text(in, is_committed ? one.after.amount->above : rational(0), plan.money)));
         if (!one.causes.empty() && !one.causes.back().reason.empty())
             texts.push_back(in(words::pair, in(words::reason), isolated(in.translation(one.causes.back().reason))));
-    }
+    };
+    for (const plan_difference& one : plan.period->lost_funding) add(words::funding_lost, one);
+    for (const plan_difference& one : plan.period->funding_lost_later) add(words::funding_lost_later, one);
     return joined(texts, " · ");
 }
 
@@ -255,7 +280,11 @@ std::string declined_decisions_text(const voice& in, const strategy_plan& plan) 
 }
 
 strategy_part revisions_part(const voice& in, const strategy_plan& plan) {
-    return listed_revisions(in, plan, plan.revisions);
+    if (plan.changes_since_withdrawn.empty()) return listed_revisions(in, plan, plan.revisions);
+    const approved_version& withdrawn = plan.versions.back().version;
+    strategy_part part = listed_revisions(in, plan, plan.changes_since_withdrawn);
+    part.paragraphs = {approval_line(in, withdrawn), withdrawal_text(in, withdrawn)};
+    return part;
 }
 
 std::vector<strategy_part> plan_history_parts(const voice& in, const strategy_plan& plan) {
@@ -273,14 +302,23 @@ std::vector<strategy_part> plan_history_parts(const voice& in, const strategy_pl
     return parts;
 }
 
-strategy_part corrections_part(const voice& in, const strategy_plan& plan) {
-    if (!plan.period || !plan.period->previous) return {};
-    strategy_part part = table_part(in, words::changes_to_report,
-        {words::change_kind, words::change_subject, words::change_before, words::change_now}, {18, 42, 20, 20});
-    part.title = in(words::changes_to_report, in.number(std::uint64_t{plan.period->previous->number}));
-    part.paragraphs.push_back(in(words::report_as_of, due_text(in, plan.period->previous->to)));
-    for (const plan_difference& one : plan.period->corrections) part.table.rows.push_back(change_row(in, plan, one));
-    return part;
+std::vector<strategy_part> corrections_parts(const voice& in, const strategy_plan& plan) {
+    std::vector<strategy_part> parts;
+    if (!plan.period) return parts;
+    const auto add = [&](const issued_report& report, const std::vector<plan_difference>& corrections) {
+        strategy_part part = table_part(in, words::changes_to_report,
+            {words::change_kind, words::change_subject, words::change_before, words::change_now}, {18, 42, 20, 20});
+        part.title = in(words::changes_to_report, in.number(std::uint64_t{report.number}));
+        part.paragraphs.push_back(in(words::report_as_of, due_text(in, report.to)));
+        for (const plan_difference& one : corrections) part.table.rows.push_back(change_row(in, plan, one));
+        append_filled(parts, {std::move(part)});
+    };
+    for (const withdrawn_figures& one : plan.period->corrected_withdrawn) {
+        add(one.report, one.corrections);
+        parts.back().paragraphs.push_back(withdrawal_text(in, one.report));
+    }
+    if (plan.period->previous) add(*plan.period->previous, plan.period->corrections);
+    return parts;
 }
 
 }  // namespace sawt::exporting

@@ -5,6 +5,7 @@
 #include "server/export/content/strategy_parts.hpp"
 #include "server/export/html.hpp"
 #include "server/export/words.hpp"
+#include "server/record/plan/dates.hpp"
 
 #include <array>
 
@@ -55,21 +56,30 @@ bool is_met_late(const indicator_assessment& of) {
     return of.completion && of.completion->timing == deadline_timing::late;
 }
 
+// It was met well before its deadline, and has not been measured since.
+bool is_met_too_early(const indicator_assessment& of) {
+    return of.completion && of.completion->timing == deadline_timing::unconfirmed &&
+        of.completion->by <= planning::last_day_of(of.target->date);
+}
+
 bool is_shortfall(const indicator_assessment& of) {
-    if (is_worse_than_baseline(of)) return true;
+    if (is_worse_than_baseline(of) || is_met_too_early(of)) return true;
     return of.is_due ? of.verdict != indicator_verdict::met : of.verdict == indicator_verdict::not_met;
 }
 
-std::string met_text(const voice& in, const std::optional<completion_record>& when) {
+std::string met_text(const voice& in, const indicator_assessment& of) {
+    const auto& when = of.completion;
     if (!when || when->timing == deadline_timing::on_time) return std::string(in(words::target_met));
     if (when->timing == deadline_timing::late) return std::string(in(words::target_met_late));
-    return in(words::target_reached_by, month_or_year_text(in, when->by));
+    return joined_nonempty({in(words::target_reached_by, month_or_year_text(in, when->by)),
+                               is_met_too_early(of) ? std::string(in(words::target_outdated)) : ""},
+        " · ");
 }
 
 std::string indicator_verdict_name(const voice& in, const indicator_assessment& of) {
     switch (of.verdict) {
         case indicator_verdict::not_due: return std::string(in(words::target_not_due));
-        case indicator_verdict::met: return met_text(in, of.completion);
+        case indicator_verdict::met: return met_text(in, of);
         case indicator_verdict::not_met: return std::string(in(words::target_not_met));
         case indicator_verdict::overdue: return std::string(in(words::report_overdue));
         case indicator_verdict::not_measured: return std::string(in(words::target_not_measured));

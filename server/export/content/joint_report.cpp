@@ -34,7 +34,7 @@ std::string latest_figures_text(const voice& in, const strategy_plan& plan) {
 std::vector<strategy_cell> joint_row(const voice& in, const strategy_plan& plan, strategy_cell name) {
     const plan_totals& totals = plan.totals;
     strategy_cell done = plain_cell(in(words::n_of_m, in.number(totals.done), in.number(totals.projects)));
-    done.beneath = late_projects_note(in, totals);
+    done.beneath = late_projects_note(in, plan);
     const std::string uncosted = totals.uncosted > 0 && totals.cost
         ? in(words::pair, in(words::objective_projects),
               in(words::n_of_m, in.number(totals.projects - totals.uncosted), in.number(totals.projects)))

@@ -45,12 +45,15 @@ bool has_rooms_projects(const strategy_plan& plan);
 // Tables, in change_tables.cpp.
 
 strategy_part revisions_part(const voice& in, const strategy_plan& plan);
-strategy_part corrections_part(const voice& in, const strategy_plan& plan);
+std::vector<strategy_part> corrections_parts(const voice& in, const strategy_plan& plan);
 
 // The project's approved title, if it was renamed since.
 std::string approved_title_note(const voice& in, const strategy_plan& plan, const plan_project& of);
 
-// The money that the previous report gave as committed to the project, and that no longer is.
+// "Version 1: May 2027", if a later version moved the project's deadline.
+std::string first_deadline_note(const voice& in, const strategy_plan& plan, const plan_project& of);
+
+// The money that this report or the previous one gives as committed to the project, and that no longer is.
 std::string lost_funding_text(const voice& in, const strategy_plan& plan, const plan_project& of);
 
 // That the organisers declined the latest review's decision to drop it.

@@ -24,12 +24,6 @@ std::string log_position_text(const voice& in, const plan_issue& of) {
         in(words::pair, in(words::check_code), isolated(of.check));
 }
 
-std::string withdrawal_text(const voice& in, const plan_issue& of) {
-    if (!of.withdrawn) return {};
-    const std::string when = in(words::edition_withdrawn, issue_day(in, of, of.withdrawn->at));
-    return of.withdrawn->reason.empty() ? when : in(words::pair, when, isolated(in.translation(of.withdrawn->reason)));
-}
-
 // Release 0.7.0 listed none of these.
 bool has_later_kinds(const std::vector<plan_difference>& revisions) {
     return std::ranges::any_of(
@@ -53,8 +47,14 @@ bool has_corrected_verdicts(const voice& in, const strategy_plan& plan) {
 void note_corrections(
     const voice& in, const strategy_plan& plan, const plan_issue& issue, std::vector<std::string>& to) {
     if (!issue.has_earlier_rules) return;
-    const bool lists_more = has_later_kinds(plan.revisions) || (plan.period && !plan.period->lost_funding.empty()) ||
-        std::ranges::any_of(plan.versions, has_later_kinds, &version_summary::revisions);
+    const auto lists_more_of = [](const version_summary& one) {
+        return one.version.withdrawn || has_later_kinds(one.revisions);
+    };
+    const auto& period = plan.period;
+    const bool lists_more = has_later_kinds(plan.revisions) || std::ranges::any_of(plan.versions, lists_more_of) ||
+        (period &&
+            !(period->lost_funding.empty() && period->funding_lost_later.empty() &&
+                period->corrected_withdrawn.empty()));
     std::vector<std::string> sentences;
     if (lists_more || has_corrected_verdicts(in, plan)) sentences.emplace_back(in(words::edition_corrected));
     if (plan.period && plan.period->needed_with_spending && has_funding(plan))
@@ -82,14 +82,28 @@ plan_edition report_edition(const voice& in, const strategy_plan& plan, const pl
 
 }  // namespace
 
+std::string withdrawal_text(const voice& in, const plan_issue& of) {
+    if (!of.withdrawn) return {};
+    const std::string when = in(words::edition_withdrawn, issue_day(in, of, of.withdrawn->at));
+    return of.withdrawn->reason.empty() ? when : in(words::pair, when, isolated(in.translation(of.withdrawn->reason)));
+}
+
 std::string version_label(const voice& in, const approved_version& of) {
     return in(words::edition_version, issue_number(in, of));
 }
 
 std::string approval_line(const voice& in, const approved_version& of) {
     const std::string day = due_text(in, of.date);
-    return version_label(in, of) + " · " +
-        (of.body.empty() ? day : in(words::edition_approved, isolated(in.translation(of.body)), day));
+    return joined_nonempty(
+        {version_label(in, of),
+            of.body.empty() ? day : in(words::edition_approved, isolated(in.translation(of.body)), day),
+            later_recording_text(in, of)},
+        " · ");
+}
+
+std::string later_recording_text(const voice& in, const approved_version& of) {
+    const bool is_later = !of.has_earlier_rules && day_at(of.recorded_at, of.utc_offset) > of.date;
+    return is_later ? in(words::edition_recorded, issue_day(in, of, of.recorded_at)) : "";
 }
 
 plan_edition review_edition(const voice& in, const reviewed_plan& of) {

@@ -16,6 +16,12 @@ struct plan_edition {
     std::string warning{};             // that it is a draft, or was withdrawn
 };
 
+// When and why it was withdrawn; "" if it was not.
+std::string withdrawal_text(const voice& in, const plan_issue& of);
+
+// The day on which the approval was entered; "" if that is its own date.
+std::string later_recording_text(const voice& in, const approved_version& of);
+
 plan_edition edition_of(const voice& in, const strategy_record& told);
 
 // For the minutes of a review.

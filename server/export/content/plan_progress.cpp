@@ -63,6 +63,12 @@ std::string project_concerns(const voice& in, const strategy_plan& plan, const p
     return joined_nonempty(std::move(texts), " · ");
 }
 
+// The projects that only a revised deadline keeps from being overdue.
+std::size_t count_postponed(const strategy_plan& plan) {
+    return static_cast<std::size_t>(std::ranges::count_if(planned_projects(plan),
+        [&](const plan_project* one) { return !is_late(plan, *one) && is_past_approved_deadline(plan, *one); }));
+}
+
 std::string count_line(const voice& in, word label, std::size_t count) {
     return count == 0 ? "" : in(words::pair, in(label), in.number(count));
 }
@@ -165,10 +171,12 @@ std::string late_targets_note(const voice& in, const plan_totals& totals) {
         "\n");
 }
 
-std::string late_projects_note(const voice& in, const plan_totals& totals) {
+std::string late_projects_note(const voice& in, const strategy_plan& plan) {
+    const plan_totals& totals = plan.totals;
     return joined_nonempty({count_line(in, words::project_done_late, totals.done_late),
                                count_line(in, words::progress_unconfirmed, totals.done_unconfirmed),
-                               count_line(in, words::report_overdue, totals.overdue)},
+                               count_line(in, words::report_overdue, totals.overdue),
+                               count_line(in, words::progress_past_approved, count_postponed(plan))},
         "\n");
 }
 
@@ -210,7 +218,8 @@ strategy_part progress_part(const voice& in, const strategy_plan& plan) {
                 origin_note(in, *one, !plan.version)),
             with_note(
                 project_status_cell(in, *one), one->is_planned ? "" : std::string(in(words::document_not_selected))),
-            with_note(deadline, deadline_note(in, *one)), latest_news_cell(in, *one)});
+            with_note(with_note(deadline, deadline_note(in, *one)), first_deadline_note(in, plan, *one)),
+            latest_news_cell(in, *one)});
     }
     // In a row, a change from before the approval would read as a revision.
     if (std::string changes = organisers_changes_text(in, plan); plan.version && !changes.empty())
@@ -223,6 +232,8 @@ strategy_part progress_part(const voice& in, const strategy_plan& plan) {
             {project_status::not_started, plan.totals.not_started}, {project_status::dropped, plan.dropped_projects}})
         add_total(to_text(status), project_status_name(in, status), count);
     add_total("overdue", in(words::report_overdue_among), plan.totals.overdue);
+    if (const std::size_t postponed = count_postponed(plan); postponed > 0)
+        part.notes.insert(part.notes.begin(), count_line(in, words::progress_past_approved, postponed));
     return part;
 }
 

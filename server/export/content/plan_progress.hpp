@@ -35,7 +35,7 @@ bool keeps_issued_figures(const strategy_plan& plan);
 
 // Lines with the numbers of those that were late, or may have been; "" if there are none.
 std::string late_targets_note(const voice& in, const plan_totals& totals);
-std::string late_projects_note(const voice& in, const plan_totals& totals);
+std::string late_projects_note(const voice& in, const strategy_plan& plan);
 
 // A project that is done says when, unless that was on time.
 strategy_cell project_status_cell(const voice& in, const plan_project& project);

@@ -72,7 +72,7 @@ strategy_part progress_figures(const voice& in, const strategy_plan& plan) {
         add("–", std::string(in(words::progress_approved_met)) + "\n" + first);
     if (totals.projects > 0)
         add(in(words::n_of_m, in.number(totals.done), in.number(totals.projects)),
-            joined_nonempty({std::string(in(words::progress_done)), late_projects_note(in, totals)}, "\n"));
+            joined_nonempty({std::string(in(words::progress_done)), late_projects_note(in, plan)}, "\n"));
     const std::string cost = known_cost_text(in, totals.cost, plan.money),
                       approved = joined_nonempty(
                           {approved_total_note(in, plan, plan.money), first_total_note(in, plan)}, "\n");
@@ -111,7 +111,8 @@ strategy progress_report(const voice& in, const minutes& told) {
     append_parts(all.parts, prose_parts("", 1, period.narrative));
     append_filled(all.parts, {attention_part(in, plan)});
     std::vector<strategy_part> changes;
-    append_filled(changes, {revisions_part(in, plan), corrections_part(in, plan)});
+    append_filled(changes, {revisions_part(in, plan)});
+    append_parts(changes, corrections_parts(in, plan));
     append_parts(changes, plan_history_parts(in, plan));
     const strategy_part charts = trends_part(in, plan);
     changes.insert(charts.trends.size() > leading_trends_max ? changes.end() : changes.begin(), charts);

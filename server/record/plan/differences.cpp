@@ -1,5 +1,6 @@
 #include "server/record/plan/differences.hpp"
 
+#include "server/record/plan/dates.hpp"
 #include "server/record/plan/project_list.hpp"
 #include "server/record/plan/reviews.hpp"
 #include "server/record/plan/updates.hpp"
@@ -143,7 +144,9 @@ private:
             if (from.size() == 7) from += "-01";
             const bool is_undated = !is_dated_by_key && !rule_of(field).is_dated;
             if (is_undated || at_.covers(from))
-                into.try_emplace(source.entry, plan_cause{source.entry, from, source.reason, {}, source.decided_by});
+                into.try_emplace(source.entry,
+                    plan_cause{
+                        source.entry, from, source.reason, {}, source.decided_by, day_at(source.at, at_.utc_offset)});
         }
     }
 
@@ -428,12 +431,12 @@ std::vector<plan_difference> corrections_between(
     return plan_comparer(all, at, issued.entry, {.progress = true}).compare(issued, after);
 }
 
-std::vector<plan_difference> funding_lost_between(
-    const strategy_plan& issued, const strategy_plan& after, const plan_register& all, const register_reader& at) {
+std::vector<plan_difference> funding_lost_between(const strategy_plan& issued, const strategy_plan& after,
+    const plan_register& all, const register_reader& at, entry_number since) {
     const auto committed = [](const plan_figure& of) {
         return of.amount && of.is_committed.value_or(false) ? of.amount->above : rational(0);
     };
-    std::vector<plan_difference> found = plan_comparer(all, at, issued.entry, {.funding = true}).compare(issued, after);
+    std::vector<plan_difference> found = plan_comparer(all, at, since, {.funding = true}).compare(issued, after);
     std::erase_if(found, [&](const plan_difference& one) {
         return one.is != plan_difference::kind::funding || committed(one.after) >= committed(one.before);
     });

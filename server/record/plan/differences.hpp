@@ -18,9 +18,9 @@ std::vector<plan_difference> revisions_between(const strategy_plan& approved, co
 std::vector<plan_difference> corrections_between(
     const strategy_plan& issued, const strategy_plan& after, const plan_register& all, const register_reader& at);
 
-// The sources of funding that commit less than they did in an issued report.
-std::vector<plan_difference> funding_lost_between(
-    const strategy_plan& issued, const strategy_plan& after, const plan_register& all, const register_reader& at);
+// The sources of funding that commit less than they did in a report. Their causes are the changes after `since`.
+std::vector<plan_difference> funding_lost_between(const strategy_plan& issued, const strategy_plan& after,
+    const plan_register& all, const register_reader& at, entry_number since);
 
 // Calls `visit` with the id and the details of the strategy, each objective and each project.
 template <class Plan, class Visit> void for_each_subject(Plan& plan, Visit visit) {

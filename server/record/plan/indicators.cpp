@@ -55,6 +55,12 @@ verdict when_due(const plan_indicator& one, const indicator_target& target) {
     return is_milestone ? verdict::overdue : verdict::not_met;
 }
 
+// A level can change again, so only a reading from the deadline's month or the two before it shows the level then.
+bool shows_level_at(const std::string& date, const std::string& due) {
+    const auto month = [](const std::string& of) { return 12 * std::stoi(of) + std::stoi(of.substr(5, 2)); };
+    return month(date) + 2 >= month(due);
+}
+
 // Of a dated target that the latest reading meets.
 completion_record completion_of(const plan_indicator& one, const indicator_target& target, const std::string& latest) {
     const std::string due = planning::last_day_of(target.date);
@@ -69,17 +75,16 @@ completion_record completion_of(const plan_indicator& one, const indicator_targe
         if (!*is_met) met_since.clear();
         if (*is_met && met_since.empty()) met_since = reading.date;
         was_missed = was_missed || (!*is_met && reading.date >= due);
-        const bool is_recent = one.kind != indicator_kind::level || reading.date >= due.substr(0, 4);
+        const bool is_recent = one.kind != indicator_kind::level || shows_level_at(reading.date, due);
         if (reading.date <= due) met_in_time = is_recent ? met_since : "";
     }
     if (!met_in_time.empty()) return {deadline_timing::on_time, met_in_time};
-    if (latest <= due) return {deadline_timing::on_time, latest};
     return {was_missed ? deadline_timing::late : deadline_timing::unconfirmed, met_since > due ? met_since : latest};
 }
 
 indicator_assessment against(const plan_indicator& one, const indicator_target& target, bool is_due) {
     indicator_assessment made{is_due ? when_due(one, target) : before_due(one, target), target, is_due, one.progress()};
-    if (made.verdict == verdict::met && one.latest && !target.date.empty())
+    if (made.verdict == verdict::met && one.latest && !one.records.empty() && !target.date.empty())
         made.completion = completion_of(one, target, one.latest->date);
     return made;
 }

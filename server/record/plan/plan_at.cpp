@@ -87,7 +87,12 @@ public:
         : state_(state), all_(state.plan_history()), admits_(admits), has_content_(has_content) {}
 
     strategy_plan make(const plan_query& query) {
-        if (query.version != 0) return with_versions(version(all_.versions.at(query.version - 1)));
+        if (query.version != 0) {
+            const approved_version& which = all_.versions.at(query.version - 1);
+            strategy_plan plan = version(which);
+            add_versions(plan, {which.recorded_entry});
+            return plan;
+        }
         if (query.report != 0) {
             const issued_report& report = all_.reports.at(query.report - 1);
             strategy_plan plan = make({report.to, report.entry, "", report.utc_offset});
@@ -104,8 +109,10 @@ public:
         note_approved_names(plan);
         // A report that was asked for by its entry does not follow itself.
         if (!query.day.empty()) plan.period = period(plan, at, query.entry == 0 ? at.entry + 1 : at.entry);
-        plan = with_versions(std::move(plan));
+        add_versions(plan, at);
         if (plan.versions.empty()) return plan;
+        if (!plan.version)
+            plan.changes_since_withdrawn = revisions_since(plan.versions.back().version, plan, at, at.entry);
         strategy_plan copy = plan;
         const plan_totals first = compare_targets(copy, version(plan.versions.front().version), at);
         plan.totals.first_targets_due = first.targets_due;
@@ -240,7 +247,8 @@ private:
         const register_reader at{which.entry, "", which.utc_offset};
         strategy_plan plan =
             compose(at, progress_detail::membership, previous == nullptr ? nullptr : &version(*previous), "");
-        if (previous != nullptr) plan.revisions = revisions_since(*previous, plan, at, which.recorded_entry);
+        if (const auto earlier = versions_on_record({which.recorded_entry - 1}); !earlier.empty())
+            plan.revisions = revisions_since(*earlier.back(), plan, at, which.recorded_entry);
         plan.version = which;
         plan.is_version = true;
         for_each_project(plan, [](plan_project& one) {
@@ -265,15 +273,31 @@ private:
         return plan;
     }
 
-    strategy_plan with_versions(strategy_plan plan) {
-        for (const approved_version* one = plan.version ? &*plan.version : nullptr; one != nullptr;
-             one = version_at({one->recorded_entry - 1})) {
+    // Withdrawing a version must not erase what it promised. A reset withdraws those of a test, without a reason.
+    bool was_relied_on(const approved_version& withdrawn) const {
+        const plan_withdrawal& end = *withdrawn.withdrawn;
+        const auto is_based_on_it = [&](const issued_report& one) { return withdrawn.is_valid_at(one.entry); };
+        return !end.reason.empty() &&
+            (std::ranges::any_of(all_.reports, is_based_on_it) ||
+                day_at(end.at, withdrawn.utc_offset) != day_at(withdrawn.recorded_at, withdrawn.utc_offset));
+    }
+
+    std::vector<const approved_version*> versions_on_record(const register_reader& at) const {
+        std::vector<const approved_version*> all;
+        for (const approved_version& one : all_.versions)
+            if (one.recorded_entry <= at.entry && at.covers(one.date) &&
+                (one.is_valid_at(at.entry) || was_relied_on(one)))
+                all.push_back(&one);
+        return all;
+    }
+
+    void add_versions(strategy_plan& plan, const register_reader& at) {
+        for (const approved_version* one : versions_on_record(at)) {
             const strategy_plan& approved = version(*one);
-            plan.versions.insert(plan.versions.begin(),
-                version_summary{*one, approved.totals.cost, approved.totals.projects, approved.revisions});
+            plan.versions.push_back({*one, approved.totals.cost, approved.totals.projects, approved.revisions});
+            if (one->is_valid_at(at.entry)) plan.versions.back().version.withdrawn.reset();
         }
-        if (plan.versions.size() == 1) plan.versions.clear();
-        return plan;
+        if (plan.versions.size() == 1 && plan.version) plan.versions.clear();
     }
 
     // Gives the plan's indicators their approved values, and counts the approved targets.
@@ -298,6 +322,22 @@ private:
         return counts;
     }
 
+    // Of the withdrawn reports for each last day, only the first is compared.
+    std::vector<withdrawn_figures> corrected_withdrawn(const register_reader& at, const std::string& first_day) {
+        std::vector<withdrawn_figures> all;
+        std::set<std::string> days;
+        for (const issued_report& one : all_.reports) {
+            if (!one.withdrawn || one.withdrawn->entry > at.entry || one.withdrawn->reason.empty()) continue;
+            if (one.to < first_day || one.to > at.day || !days.insert(one.to).second) continue;
+            const register_reader now = reader(at.entry, one.to, one.utc_offset);
+            auto corrections =
+                corrections_between(compared(reader(one.entry, one.to, one.utc_offset), progress_detail::all, ""),
+                    compared(now, progress_detail::all, ""), all_, now);
+            if (!corrections.empty()) all.push_back({one, std::move(corrections)});
+        }
+        return all;
+    }
+
     plan_period period(const strategy_plan& plan, const register_reader& at, entry_number issued_before) {
         plan_period made{"", at.day};
         if (has_content_) made.narrative = at.text(subject_in(all_, strategy_subject).own, property::narrative, at.day);
@@ -310,6 +350,10 @@ private:
         for (const issued_report& one : all_.reports)
             if (one.withdrawn && one.withdrawn->entry <= at.entry && (!made.previous || one.to > made.previous->to))
                 made.withdrawn.push_back(one);
+        made.corrected_withdrawn = corrected_withdrawn(at, made.previous ? made.previous->from : "");
+        const register_reader latest = reader(at.entry, "", at.utc_offset);
+        made.funding_lost_later =
+            funding_lost_between(plan, compared(latest, progress_detail::latest, ""), all_, latest, at.approved_entry);
         if (!made.previous) return made;
         const issued_report& previous = *made.previous;
         made.from = previous.to == at.day ? previous.from : day_after(previous.to);
@@ -317,7 +361,7 @@ private:
                               now = reader(at.entry, previous.to, previous.utc_offset);
         const strategy_plan issued = compared(then, progress_detail::all, "");
         made.corrections = corrections_between(issued, compared(now, progress_detail::all, ""), all_, now);
-        made.lost_funding = funding_lost_between(issued, plan, all_, at);
+        made.lost_funding = funding_lost_between(issued, plan, all_, at, issued.entry);
         return made;
     }
 
