@@ -16,10 +16,12 @@ const UPVOTED_MAX = 10;
 export function questionMessages({ index, token }, { stage, questions }, samples) {
   if (stage.questions === undefined || stage.questions === 'closed') return [];
   const asked = index < samples.length ? [{ type: ASK, id: `${token}-ask`, text: samples[index] }] : [];
+  // The first participant who asks nothing upvotes every question, so that chance leaves none without an upvote.
+  const likes_all = index === samples.length;
   const upvotes = (questions?.list ?? [])
     .filter(({ state }) => state === 'approved')
     .slice(0, UPVOTED_MAX)
-    .filter(({ question }) => fraction(token, question) < 0.1 + 0.5 * fraction('appeal', question))
+    .filter(({ question }) => likes_all || fraction(token, question) < 0.1 + 0.5 * fraction('appeal', question))
     .map(({ question }) => ({ type: UPVOTE, id: `${token}-up-${question}`, question, on: true }));
   return [...asked, ...upvotes];
 }
