@@ -114,6 +114,7 @@ test('a history of 0.6.0 is reported with the values of each date, and can be ap
     '1 target',
     '1.1 cost',
     '1.1 deadline',
+    '1.1 funding',
     '2.1 project-dropped',
     '2.3 project-added',
   ]);

@@ -153,15 +153,6 @@ std::vector<strategy_cell> change_row(const voice& in, const strategy_plan& plan
         changed_figure(in, of.before, of, plan.money), changed_figure(in, of.after, of, plan.money)};
 }
 
-// Moving or easing a commitment that was already due hides that it was missed.
-std::string entered_late_note(const voice& in, const plan_difference& of) {
-    using kind = plan_difference::kind;
-    const bool is_due_date = of.is == kind::deadline || of.is == kind::target || of.is == kind::indicator_removed;
-    if (!is_due_date || of.before.date.empty() || of.causes.empty()) return {};
-    const std::string& entered = of.causes.back().entered_on;
-    return entered > planning::last_day_of(of.before.date) ? in(words::change_entered_late, due_text(in, entered)) : "";
-}
-
 strategy_part listed_revisions(
     const voice& in, const strategy_plan& plan, const std::vector<plan_difference>& revisions) {
     strategy_part part = table_part(in, plan.is_version ? words::changes_since_version : words::changes_since_approval,
@@ -233,6 +224,14 @@ std::vector<const review_decision*> declined_decisions(const strategy_plan& plan
 }
 
 }  // namespace
+
+std::string entered_late_note(const voice& in, const plan_difference& of) {
+    using kind = plan_difference::kind;
+    const bool is_due_date = of.is == kind::deadline || of.is == kind::target || of.is == kind::indicator_removed;
+    if (!is_due_date || of.before.date.empty() || of.causes.empty()) return {};
+    const std::string& entered = of.causes.back().entered_on;
+    return entered > planning::last_day_of(of.before.date) ? in(words::change_entered_late, due_text(in, entered)) : "";
+}
 
 std::string approved_title_note(const voice& in, const strategy_plan& plan, const plan_project& of) {
     for (const plan_difference& one : plan.revisions)

@@ -47,6 +47,9 @@ bool has_rooms_projects(const strategy_plan& plan);
 strategy_part revisions_part(const voice& in, const strategy_plan& plan);
 std::vector<strategy_part> corrections_parts(const voice& in, const strategy_plan& plan);
 
+// That a deadline or target was changed when it was already due, which could hide that it was missed.
+std::string entered_late_note(const voice& in, const plan_difference& of);
+
 // The project's approved title, if it was renamed since.
 std::string approved_title_note(const voice& in, const strategy_plan& plan, const plan_project& of);
 

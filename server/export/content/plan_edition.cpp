@@ -1,5 +1,6 @@
 #include "server/export/content/plan_edition.hpp"
 
+#include "server/export/content/plan_changes.hpp"
 #include "server/export/content/plan_progress.hpp"
 #include "server/export/content/strategy_content.hpp"
 #include "server/export/content/strategy_parts.hpp"
@@ -24,10 +25,11 @@ std::string log_position_text(const voice& in, const plan_issue& of) {
         in(words::pair, in(words::check_code), isolated(of.check));
 }
 
-// Release 0.7.0 listed none of these.
-bool has_later_kinds(const std::vector<plan_difference>& revisions) {
-    return std::ranges::any_of(
-        revisions, [](const plan_difference& one) { return one.is >= plan_difference::kind::field; });
+// Release 0.7.0 had neither these kinds nor that note.
+bool has_later_kinds(const voice& in, const std::vector<plan_difference>& revisions) {
+    return std::ranges::any_of(revisions, [&](const plan_difference& one) {
+        return one.is >= plan_difference::kind::field || !entered_late_note(in, one).empty();
+    });
 }
 
 bool has_corrected_verdicts(const voice& in, const strategy_plan& plan) {
@@ -47,11 +49,11 @@ bool has_corrected_verdicts(const voice& in, const strategy_plan& plan) {
 void note_corrections(
     const voice& in, const strategy_plan& plan, const plan_issue& issue, std::vector<std::string>& to) {
     if (!issue.has_earlier_rules) return;
-    const auto lists_more_of = [](const version_summary& one) {
-        return one.version.withdrawn || has_later_kinds(one.revisions);
+    const auto lists_more_of = [&](const version_summary& one) {
+        return one.version.withdrawn || has_later_kinds(in, one.revisions);
     };
     const auto& period = plan.period;
-    const bool lists_more = has_later_kinds(plan.revisions) || std::ranges::any_of(plan.versions, lists_more_of) ||
+    const bool lists_more = has_later_kinds(in, plan.revisions) || std::ranges::any_of(plan.versions, lists_more_of) ||
         (period &&
             !(period->lost_funding.empty() && period->funding_lost_later.empty() &&
                 period->corrected_withdrawn.empty()));

@@ -64,7 +64,7 @@ bool has_own_comparison(property field) {
         property::kind, property::bound, property::baseline, property::baseline_words, property::baseline_date,
         property::target, property::target_words, property::target_date, property::removed, property::amount,
         property::committed};
-    return is_answer(field) || std::ranges::count(fields, field) > 0;
+    return is_answer(field) || std::count(fields.begin(), fields.end(), field) > 0;
 }
 
 std::string vision_of(const strategy_plan& plan) {
@@ -261,8 +261,8 @@ private:
         if (before == nullptr) return;
         // Adding a translation can put another language first.
         const std::string text(before->text.in(""));
-        const bool is_kept =
-            std::ranges::any_of(after.text.by_language, [&](const auto& one) { return one.second == text; });
+        const bool is_kept = std::any_of(after.text.by_language.begin(), after.text.by_language.end(),
+            [&](const auto& one) { return one.second == text; });
         compare_wording(property::what, text, is_kept ? text : std::string(after.text.in("")));
         compare_other_fields(of_objective);
         compare_indicators(before->details, after.details, {}, {});

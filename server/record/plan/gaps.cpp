@@ -34,7 +34,7 @@ public:
 private:
     void note(std::string_view name, bool is_gap) {
         if (!is_gap) return;
-        auto gap = std::ranges::find(found_, name, &plan_gap::name);
+        auto gap = std::find_if(found_.begin(), found_.end(), [&](const plan_gap& one) { return one.name == name; });
         if (gap == found_.end()) gap = found_.insert(gap, {name});
         if (gap->sections.empty() || gap->sections.back().id != section_.id) gap->sections.push_back(section_);
     }
@@ -58,7 +58,9 @@ private:
     void check_objective(const plan_objective& objective, std::size_t number) {
         section_ = {content_target(objective), std::to_string(number)};
         note("indicator", objective.details.indicators.empty());
-        note("project", std::ranges::none_of(objective.projects, &plan_project::is_active));
+        note("project", std::none_of(objective.projects.begin(), objective.projects.end(), [](const plan_project& one) {
+            return one.is_active();
+        }));
         note("risks", objective.details.risks.empty());
         for (const plan_indicator& one : objective.details.indicators) check_indicator(one, one.name);
     }
@@ -90,7 +92,9 @@ private:
         note("excess", project.cost && funding.requested > funding.needed.upto.value_or(funding.needed.above));
         note("overspent", project.is_overspent());
         note("funding", funding.unrequested > 0);
-        note("funder", std::ranges::any_of(project.details.funding, [](const auto& one) { return one.name.empty(); }));
+        note("funder", std::any_of(project.details.funding.begin(), project.details.funding.end(), [](const auto& one) {
+            return one.name.empty();
+        }));
     }
 
     void check_indicator(const plan_indicator& one, const std::string& name) {

@@ -278,7 +278,7 @@ private:
         const plan_withdrawal& end = *withdrawn.withdrawn;
         const auto is_based_on_it = [&](const issued_report& one) { return withdrawn.is_valid_at(one.entry); };
         return !end.reason.empty() &&
-            (std::ranges::any_of(all_.reports, is_based_on_it) ||
+            (std::any_of(all_.reports.begin(), all_.reports.end(), is_based_on_it) ||
                 day_at(end.at, withdrawn.utc_offset) != day_at(withdrawn.recorded_at, withdrawn.utc_offset));
     }
 

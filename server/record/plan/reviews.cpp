@@ -151,7 +151,8 @@ void record_decision(const workshop& state, plan_register& all, review_decision 
 }
 
 void withdraw_decision(plan_register& all, entry_number recorded, change_source source) {
-    review_decision& decision = *std::ranges::find(all.decisions, recorded, &review_decision::entry);
+    review_decision& decision = *std::find_if(
+        all.decisions.begin(), all.decisions.end(), [&](const review_decision& one) { return one.entry == recorded; });
     decision.withdrawn = plan_withdrawal{source.entry, source.at, source.reason};
     source.from = decision.date;
     const auto shared = std::make_shared<const change_source>(std::move(source));

@@ -83,9 +83,10 @@ std::vector<wording_change> rewording_finder::compare(const std::string& before,
     std::vector<wording_change> found;
     lines removed, added = translated_lines(after);
     for (const std::string& line : translated_lines(before)) {
-        auto same = std::ranges::find(added, line);
+        auto same = std::find(added.begin(), added.end(), line);
         if (same == added.end())
-            same = std::ranges::find_if(added, [&](const std::string& one) { return is_same_wording(line, one); });
+            same = std::find_if(
+                added.begin(), added.end(), [&](const std::string& one) { return is_same_wording(line, one); });
         if (same == added.end()) {
             removed.push_back(line);
             continue;

@@ -50,9 +50,10 @@ std::vector<replaced_wording> replaced_wordings(const amendment& edit, const std
 // Whether an earlier edit introduced the wording, with voting closed from then until this edit.
 bool is_unseen_by_voters(const std::string& wording, const amendment& edit, const std::vector<amendment>& all) {
     const auto has_wording = [&](const local_text& text) {
-        return std::ranges::any_of(text.by_language, [&](const auto& one) { return one.second == wording; });
+        return std::any_of(
+            text.by_language.begin(), text.by_language.end(), [&](const auto& one) { return one.second == wording; });
     };
-    const auto first = std::ranges::find_if(all, [&](const amendment& one) {
+    const auto first = std::find_if(all.begin(), all.end(), [&](const amendment& one) {
         return one.option == edit.option && (has_wording(one.before) || has_wording(one.after));
     });
     return first != all.end() && !has_wording(first->before) && first->is_after_close && edit.is_after_close &&
