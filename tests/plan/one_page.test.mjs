@@ -94,8 +94,10 @@ test('the page says that a vote is open, and states its notices and its other ro
 
 test('a workshop with no vote or with several gets the full report', async (t) => {
   const day = await open(t, [priorities(), poll('second')]),
+    // Each download prints the minute in which it was made.
+    withoutTimes = async (route) => String(await day.file(route)).replace(/\d+:\d\d/g, ''),
     assertFullReport = async () =>
-      assert.deepEqual(await day.file('report.html?layout=page'), await day.file('report.html'));
+      assert.equal(await withoutTimes('report.html?layout=page'), await withoutTimes('report.html'));
   await assertFullReport();
   await day.hold('priorities', CLEAR);
   await day.hold('second', times(5, { choice: 'a' }));
