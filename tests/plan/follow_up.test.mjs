@@ -78,7 +78,7 @@ test('a year later, page, report, ZIP, Word file and workbook agree on statuses,
   assert.doesNotMatch(untracked, /<span data-status/, 'corrections alone do not start the tracking');
   const zip = unzipped(await day.file('hand-over.zip')),
     offline = String(zip.get(`sawt-${day.running.code}/plan-en.html`)),
-    statuses = ['Done', 'Not started', 'In progress'],
+    statuses = ['Done after the deadline', 'Not started', 'In progress'],
     timeline = ['Not started', 'In progress', 'Done', 'In progress'];
   for (const html of [await planPage('en'), String(await day.file('report.html?lang=en')), offline]) {
     assert.equal(totalsIn(html), 'Done: 1 In progress: 1 Not started: 0 Dropped: 0 Of which overdue: 1');

@@ -129,7 +129,7 @@ test('a milestone is called late only if it was reported as not reached when it 
     note = async () =>
       wordText(await day.file('progress.docx?lang=en'))
         .replace(/\p{Cf}/gu, '')
-        .match(/After the deadline|Reached by \d+\s\w+/u)?.[0];
+        .match(/Met after the deadline|Reached by \d+\s\w+/u)?.[0];
   await set({}, { name: 'Sample licence', kind: 'milestone' });
   await set({ key: '0' }, { target_words: 'Granted', target_date: '2023-11' });
   await set({ key: '2023-11-29' }, { reached: 'off' });
@@ -137,7 +137,7 @@ test('a milestone is called late only if it was reported as not reached when it 
   assert.equal((await readRegister(day.running)).totals.targets_met, 1);
   assert.match(await note(), /Reached by 31\sDecember/u);
   await set({ key: '2023-11-30' }, { reached: 'off' });
-  assert.equal(await note(), 'After the deadline');
+  assert.equal(await note(), 'Met after the deadline');
   await set({ key: '2023-11-30' }, { reached: 'on' });
   assert.equal(await note(), undefined);
 });
