@@ -20,6 +20,7 @@ async function planInDecember(t, changes) {
   return {
     running,
     read: () => readRegister(running, 'date=2025-12-31'),
+    turnTo: (date) => day.calendar.turnTo(date, day),
     change: (place, values) => record(running, { changes: changesOf(place, values) }),
     async report(query = '') {
       const file = Buffer.from(await (await call(running, `progress.docx?lang=en${query}`)).arrayBuffer());
@@ -205,4 +206,19 @@ test('withdrawing versions and reports, and backdating new ones, erases nothing 
   ])
     assert.match(report, wanted);
   assert.doesNotMatch(report, /Mistake/, 'a version that was withdrawn at once, and never used, is not listed');
+});
+
+test('a report lists a reading that was removed on a later day, but not a slip', async (t) => {
+  const place = { subject: ENERGY, indicator: 'a' },
+    plan = await planInDecember(t, [
+      ...changesOf(place, { name: 'Firms', baseline: '0' }),
+      ...changesOf({ ...place, key: '0' }, { target: '40', target_date: '2025-12' }),
+    ]);
+  for (const reading of ['410', '41']) await plan.change({ ...place, key: '2025-10-31' }, { reading });
+  await plan.change({ ...place, key: '2025-12-31' }, { reading: '22' });
+  await plan.turnTo('2026-01-10');
+  await plan.change({ ...place, key: '2025-12-31' }, { reading: null });
+  const report = await plan.report('&date=2025-12-31');
+  assert.match(report, /Changes since approval[^#]*Firms[^#]*\| 22 \/ 31 December 2025 \| – \|/);
+  assert.doesNotMatch(report, /410/);
 });

@@ -28,7 +28,7 @@ std::string log_position_text(const voice& in, const plan_issue& of) {
 // Release 0.7.0 had neither these kinds nor that note.
 bool has_later_kinds(const voice& in, const std::vector<plan_difference>& revisions) {
     return std::ranges::any_of(revisions, [&](const plan_difference& one) {
-        return one.is >= plan_difference::kind::field || !entered_late_note(in, one).empty();
+        return one.is >= plan_difference::kind::reading || !entered_late_note(in, one).empty();
     });
 }
 

@@ -50,6 +50,12 @@ std::map<std::string, plan_figure> reading_figures(const plan_indicator& of) {
     return all;
 }
 
+plan_figure reading_figure(const std::string& date, const plan_value& value, const std::string& unit) {
+    if (is_cleared(value)) return {};
+    if (const auto* number = std::get_if<rational>(&value)) return {.number = *number, .unit = unit, .date = date};
+    return {.date = date, .is_reached = value_text(value) == "on"};
+}
+
 plan_figure source_figure(const funding_source* source) {
     if (source == nullptr) return {};
     plan_figure figure = money_figure(source->amount);
@@ -403,11 +409,41 @@ private:
                     add_if_changed(kind::target, target_figure(before, with_id(before.targets, one.id)),
                         target_figure(after, with_id(after.targets, one.id)),
                         {property::target, property::target_words, property::target_date, property::bound}, one.id);
+        if (scope_.details && !at_.day.empty()) add_replaced_readings(after.unit);
         if (!scope_.progress) return;
         auto old = reading_figures(before), now = reading_figures(after);
         for (const auto& one : old) now.try_emplace(one.first);
         for (const auto& [date, figure] : now)
             add_if_changed(kind::reading, old[date], figure, {property::reading, property::reached}, date);
+    }
+
+    // A reading that is corrected on the day of its entry was a slip. One that a report gave is listed as a correction.
+    bool was_unreported(const std::string& date, const change_source& entered, const change_source& replaced) const {
+        const auto gave_it = [&](const issued_report& one) {
+            return one.entry > entered.entry && one.entry < replaced.entry && date <= one.to;
+        };
+        return replaced.entry > since_ && replaced.entry <= at_.entry && at_.covers(date) &&
+            day_at(entered.at, at_.utc_offset) != day_at(replaced.at, at_.utc_offset) &&
+            std::none_of(all_.reports.begin(), all_.reports.end(), gave_it);
+    }
+
+    // Removing a bad reading can turn a verdict, so a report lists the first value that it no longer uses.
+    void add_replaced_readings(const std::string& unit) {
+        for (const property field : {property::reading, property::reached})
+            for (const auto& history : history_of(row(), field)) {
+                const std::string& date = history.first;
+                const std::vector<plan_change>& changes = history.second;
+                const auto first = std::adjacent_find(
+                    changes.begin(), changes.end(), [&](const plan_change& one, const plan_change& next) {
+                        return !is_cleared(one.value) && was_unreported(date, *one.source, *next.source);
+                    });
+                if (first == changes.end() || first->value == at_.find(changes)->value) continue;
+                const change_source& last = *at_.find(changes)->source;
+                const std::string day = day_at(last.at, at_.utc_offset);
+                add(kind::reading, reading_figure(date, first->value, unit),
+                    reading_figure(date, at_.find(changes)->value, unit),
+                    {plan_cause{last.entry, day, last.reason, {}, last.decided_by, day}});
+            }
     }
 
     const plan_register& all_;
