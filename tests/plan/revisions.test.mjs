@@ -200,6 +200,19 @@ test('an earlier version keeps its own wording, in the language of the document'
   assert.doesNotMatch(await plan.text('progress.docx?lang=ar'), /ten plants/);
 });
 
+test('a document says so if a text was reworded and its translation was not', async (t) => {
+  const plan = await approvedPlan(t, changesOf(objective, { risks: 'Power cuts' })),
+    [ten, four] = ['ألواح لعشرة مصانع', 'ألواح لأربعة مصانع'];
+  await plan.change(added, { included: 'on', objective: ENERGY, what: ten });
+  for (const what of [ten, four])
+    await plan.day.desk.act('agenda', { what: { translations: { [what]: { en: 'Panels for ten plants' } } } });
+  await plan.approve();
+  await plan.change(added, { what: four });
+  const english = await plan.text('progress.docx?lang=en');
+  assert.match(english, /Panels for ten plants \/ The original wording was changed, but this translation was not/);
+  assert.match(rowsUnder('Changes since approval', english).join(), new RegExp(`was not \\|.*${ten} \\| ${four}`));
+});
+
 test('money that was committed after the approval and then withdrawn is named', async (t) => {
   const plan = await approvedPlan(t, changesOf(objective, { risks: 'Power cuts' }));
   await plan.change(source, { name: 'Municipality', amount: '40000', committed: 'on' });

@@ -71,10 +71,13 @@ std::string quoted_wording(const voice& in, const local_text& text) {
 }
 
 // If the translations of both sides are the same, only the originals show the change.
-std::string changed_wording(const voice& in, const plan_figure& of, const plan_difference& change) {
-    const bool is_lost_in_translation = change.before.text.in("") != change.after.text.in("") &&
+bool is_lost_in_translation(const voice& in, const plan_difference& change) {
+    return change.before.text.in("") != change.after.text.in("") &&
         quoted_wording(in, change.before.text) == quoted_wording(in, change.after.text);
-    return is_lost_in_translation ? std::string(of.text.in("")) : quoted_wording(in, of.text);
+}
+
+std::string changed_wording(const voice& in, const plan_figure& of, const plan_difference& change) {
+    return is_lost_in_translation(in, change) ? std::string(of.text.in("")) : quoted_wording(in, of.text);
 }
 
 std::string changed_subject(const voice& in, const plan_difference& of) {
@@ -163,7 +166,8 @@ strategy_part listed_revisions(
         auto& row = part.table.rows.emplace_back(change_row(in, plan, one));
         const auto [who, why] = change_causes(in, one);
         row.insert(row.end(), {who, why});
-        row.front().note = entered_late_note(in, one);
+        row.front().note = is_lost_in_translation(in, one) ? std::string(in(words::change_same_translation))
+                                                           : entered_late_note(in, one);
     }
     return part;
 }
@@ -236,7 +240,9 @@ std::string entered_late_note(const voice& in, const plan_difference& of) {
 std::string approved_title_note(const voice& in, const strategy_plan& plan, const plan_project& of) {
     for (const plan_difference& one : plan.revisions)
         if (one.is == plan_difference::kind::field && one.field == "what" && one.subject == of.subject && of.approved)
-            return approved_note(in, isolated(changed_wording(in, one.before, one)), "");
+            return is_lost_in_translation(in, one)
+                ? std::string(in(words::change_same_translation))
+                : approved_note(in, isolated(quoted_wording(in, one.before.text)), "");
     return {};
 }
 

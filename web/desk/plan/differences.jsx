@@ -62,11 +62,17 @@ function causeText(i18n, { from, reason, review, decided_by }) {
   );
 }
 
+/** If both sides have the same translation, only the originals show the change. @param {I18n} i18n @param {Difference} difference */
+function sidesOf(i18n, { before, after }) {
+  const isSame = textIn(i18n, before.text) === textIn(i18n, after.text);
+  return [before, after].map((one) => (isSame && one.text?.[''] ? { ...one, text: { '': one.text[''] } } : one));
+}
+
 /** @param {{difference: Difference}} props */
 function DifferenceCard({ difference }) {
   const { t, i18n, register } = usePlan(),
     { is, number, title, indicator_name, language, by_room, causes } = difference,
-    [before, after] = [difference.before, difference.after].map((one) => figureText(i18n, one, register.money)),
+    [before, after] = sidesOf(i18n, difference).map((one) => figureText(i18n, one, register.money)),
     name = isolated(textIn(i18n, indicator_name) || textIn(i18n, title)),
     label = labelOf(difference);
   return (
