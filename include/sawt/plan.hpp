@@ -255,8 +255,8 @@ struct plan_cause {
 // A revision since the approval, or a correction to the figures of the previous report.
 struct plan_difference {
     // The figure of an added or dropped project is its cost, and that of an indicator is its last target. `measure` is
-    // an indicator's unit or kind. Those from `status` to `committed` occur only as corrections, and `reading` also
-    // among a report's revisions. `field` is any commitment that has no kind of its own.
+    // an indicator's unit or kind. Those from `reading` to `committed` occur only as corrections. `field` is any
+    // commitment that has no kind of its own.
     enum class kind : std::uint8_t {
         objective_added,
         objective_dropped,
@@ -324,6 +324,8 @@ struct plan_period {
 
     // Of a report with the earlier rules, if counting what was spent gives another figure than it printed.
     std::optional<cost_band> needed_with_spending{};
+
+    std::vector<plan_difference> replaced_readings{};  // changed or removed before any report gave them
 };
 
 struct strategy_plan {

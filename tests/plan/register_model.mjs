@@ -180,31 +180,12 @@ export class RegisterModel {
   /** The active projects, indicators, totals and revisions. @param {string} day @param {number} [entry] */
   at(day, entry = Infinity, is_live = false) {
     const figures = this.#figures({ day, entry, has_progress: true, is_live }),
-      approved = figures.version && this.version(figures.version),
-      replaced =
-        approved && !is_live ? this.#replacedReadings(day, entry, this.versions[figures.version - 1].entry) : [];
+      approved = figures.version && this.version(figures.version);
     return {
       ...figures,
       approved_cost: approved?.cost ?? 0,
-      revisions: approved ? [...revisionsBetween(approved, figures), ...replaced].sort() : [],
+      revisions: approved ? revisionsBetween(approved, figures) : [],
     };
-  }
-
-  /** The readings that lasted beyond the day of their entry, reached no report, and now have another value. */
-  #replacedReadings(day, entry, since) {
-    const readings = this.changes.filter((one) => one.field === 'reading' && one.entry <= entry && one.key <= day),
-      places = new Map(readings.map(({ subject, key }) => [`${subject} ${key}`, { subject, key }]));
-    return [...places.values()].flatMap(({ subject, key }) => {
-      const values = readings.filter((one) => one.subject === subject && one.key === key),
-        first = values.find((one, at) => {
-          const next = values[at + 1];
-          if (!one.value || !next || next.entry <= since || next.from === one.from) return false;
-          return !this.reports.some(
-            (report) => one.entry < report.entry && report.entry < next.entry && key <= report.to,
-          );
-        });
-      return first && first.value !== values.at(-1).value ? [`reading ${subject}`] : [];
-    });
   }
 
   /** The plan while that day is still running. @param {string} today */

@@ -218,7 +218,13 @@ test('a report lists a reading that was removed on a later day, but not a slip',
   await plan.change({ ...place, key: '2025-12-31' }, { reading: '22' });
   await plan.turnTo('2026-01-10');
   await plan.change({ ...place, key: '2025-12-31' }, { reading: null });
-  const report = await plan.report('&date=2025-12-31');
-  assert.match(report, /Changes since approval[^#]*Firms[^#]*\| 22 \/ 31 December 2025 \| – \|/);
+  await record(plan.running, { approve: { number: 2, body: 'Board', date: FIRST_DAY } });
+  await record(plan.running, { issue: { number: 1, from: FIRST_DAY, to: '2025-12-31' } });
+  const report = await plan.report('&report=1'),
+    listed = /Readings that were changed or removed[^#]*Firms[^#]*\| 22 \/ 31 December 2025 \| – \|/;
+  assert.match(report, listed);
+  assert.doesNotMatch(await plan.report(), listed, 'only one report lists it');
+  await record(plan.running, { withdraw: { report: 1 }, reason: 'Clerical error' });
+  assert.match(await plan.report(), listed);
   assert.doesNotMatch(report, /410/);
 });

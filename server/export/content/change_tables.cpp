@@ -323,6 +323,11 @@ std::vector<strategy_part> corrections_parts(const voice& in, const strategy_pla
         parts.back().paragraphs.push_back(withdrawal_text(in, one.report));
     }
     if (plan.period->previous) add(*plan.period->previous, plan.period->corrections);
+    strategy_part readings = table_part(in, words::changes_to_readings,
+        {words::change_kind, words::change_subject, words::change_before, words::change_now}, {18, 42, 20, 20});
+    for (const plan_difference& one : plan.period->replaced_readings)
+        readings.table.rows.push_back(change_row(in, plan, one));
+    append_filled(parts, {std::move(readings)});
     return parts;
 }
 

@@ -28,7 +28,7 @@ std::string log_position_text(const voice& in, const plan_issue& of) {
 // Release 0.7.0 had neither these kinds nor that note.
 bool has_later_kinds(const voice& in, const std::vector<plan_difference>& revisions) {
     return std::ranges::any_of(revisions, [&](const plan_difference& one) {
-        return one.is >= plan_difference::kind::reading || !entered_late_note(in, one).empty();
+        return one.is >= plan_difference::kind::field || !entered_late_note(in, one).empty();
     });
 }
 
@@ -56,7 +56,7 @@ void note_corrections(
     const bool lists_more = has_later_kinds(in, plan.revisions) || std::ranges::any_of(plan.versions, lists_more_of) ||
         (period &&
             !(period->lost_funding.empty() && period->funding_lost_later.empty() &&
-                period->corrected_withdrawn.empty()));
+                period->corrected_withdrawn.empty() && period->replaced_readings.empty()));
     std::vector<std::string> sentences;
     if (lists_more || has_corrected_verdicts(in, plan)) sentences.emplace_back(in(words::edition_corrected));
     if (plan.period && plan.period->needed_with_spending && has_funding(plan))

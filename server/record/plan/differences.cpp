@@ -78,7 +78,7 @@ std::string vision_of(const strategy_plan& plan) {
 }
 
 struct comparison_scope {
-    bool progress = false, funding = false, details = false;
+    bool progress = false, funding = false, details = false, replaced_readings = false;
     const rewording_finder* wordings = nullptr;
 };
 
@@ -409,7 +409,7 @@ private:
                     add_if_changed(kind::target, target_figure(before, with_id(before.targets, one.id)),
                         target_figure(after, with_id(after.targets, one.id)),
                         {property::target, property::target_words, property::target_date, property::bound}, one.id);
-        if (scope_.details && !at_.day.empty()) add_replaced_readings(after.unit);
+        if (scope_.replaced_readings) add_replaced_readings(after.unit);
         if (!scope_.progress) return;
         auto old = reading_figures(before), now = reading_figures(after);
         for (const auto& one : old) now.try_emplace(one.first);
@@ -419,12 +419,13 @@ private:
 
     // A reading that is corrected on the day of its entry was a slip. One that a report gave is listed as a correction.
     bool was_unreported(const std::string& date, const change_source& entered, const change_source& replaced) const {
-        const auto gave_it = [&](const issued_report& one) {
-            return one.entry > entered.entry && one.entry < replaced.entry && date <= one.to;
+        const auto has_listed_it = [&](const issued_report& one) {
+            return one.entry > entered.entry && one.entry < since_ && date <= one.to &&
+                (one.entry < replaced.entry || one.is_valid_at(at_.entry));
         };
-        return replaced.entry > since_ && replaced.entry <= at_.entry && at_.covers(date) &&
+        return replaced.entry <= at_.entry && at_.covers(date) &&
             day_at(entered.at, at_.utc_offset) != day_at(replaced.at, at_.utc_offset) &&
-            std::none_of(all_.reports.begin(), all_.reports.end(), gave_it);
+            std::none_of(all_.reports.begin(), all_.reports.end(), has_listed_it);
     }
 
     // Removing a bad reading can turn a verdict, so a report lists the first value that it no longer uses.
@@ -438,11 +439,8 @@ private:
                         return !is_cleared(one.value) && was_unreported(date, *one.source, *next.source);
                     });
                 if (first == changes.end() || first->value == at_.find(changes)->value) continue;
-                const change_source& last = *at_.find(changes)->source;
-                const std::string day = day_at(last.at, at_.utc_offset);
                 add(kind::reading, reading_figure(date, first->value, unit),
-                    reading_figure(date, at_.find(changes)->value, unit),
-                    {plan_cause{last.entry, day, last.reason, {}, last.decided_by, day}});
+                    reading_figure(date, at_.find(changes)->value, unit), {});
             }
     }
 
@@ -465,6 +463,11 @@ std::vector<plan_difference> revisions_between(const strategy_plan& approved, co
 std::vector<plan_difference> corrections_between(
     const strategy_plan& issued, const strategy_plan& after, const plan_register& all, const register_reader& at) {
     return plan_comparer(all, at, issued.entry, {.progress = true}).compare(issued, after);
+}
+
+std::vector<plan_difference> replaced_readings_in(
+    const strategy_plan& report, const plan_register& all, const register_reader& at, entry_number issued_before) {
+    return plan_comparer(all, at, issued_before, {.replaced_readings = true}).compare(report, report);
 }
 
 std::vector<plan_difference> funding_lost_between(const strategy_plan& issued, const strategy_plan& after,

@@ -8,7 +8,7 @@
 
 namespace sawt::planning {
 
-// In all three, `at` is the reader that made `after`, and the result is in the order of the plan.
+// In all of them, `at` is the reader that made `after`, and the result is in the order of the plan.
 
 // Every commitment that differs from the approved version. Without `has_content`, only the room's part is compared.
 std::vector<plan_difference> revisions_between(const strategy_plan& approved, const strategy_plan& after,
@@ -17,6 +17,10 @@ std::vector<plan_difference> revisions_between(const strategy_plan& approved, co
 // The figures of a report that have been corrected since it was issued.
 std::vector<plan_difference> corrections_between(
     const strategy_plan& issued, const strategy_plan& after, const plan_register& all, const register_reader& at);
+
+// The readings that were changed or removed, and that no report from before that entry has listed.
+std::vector<plan_difference> replaced_readings_in(
+    const strategy_plan& report, const plan_register& all, const register_reader& at, entry_number issued_before);
 
 // The sources of funding that commit less than they did in a report. Their causes are the changes after `since`.
 std::vector<plan_difference> funding_lost_between(const strategy_plan& issued, const strategy_plan& after,

@@ -351,6 +351,7 @@ private:
             if (one.withdrawn && one.withdrawn->entry <= at.entry && (!made.previous || one.to > made.previous->to))
                 made.withdrawn.push_back(one);
         made.corrected_withdrawn = corrected_withdrawn(at, made.previous ? made.previous->from : "");
+        made.replaced_readings = replaced_readings_in(plan, all_, at, issued_before);
         const register_reader latest = reader(at.entry, "", at.utc_offset);
         made.funding_lost_later =
             funding_lost_between(plan, compared(latest, progress_detail::latest, ""), all_, latest, at.approved_entry);
