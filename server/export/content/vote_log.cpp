@@ -146,7 +146,9 @@ void vote_log::each_round(const std::function<void(const vote_log_round&)>& visi
         round.has_labels = one.plan.ballots == secrecy::named || disclosure::lists_receipt_codes(one.plan);
         round.lead = vote_log_lead(in_, round);
         round.notes = vote_log_notes(in_, one);
-        if (ballots.withholds_weights()) round.lead.append("\n").append(in_(words::vote_log_weights_withheld));
+        if (ballots.withholds_weights())
+            round.lead.append("\n").append(
+                in_(ballots.has_subtotal() ? words::vote_log_subtotal_about : words::vote_log_weights_withheld));
         if (one.has_result()) round.notes.emplace_back(in_(words::vote_log_order));
         if (told_.plan.sample) round.notes.emplace_back(in_(words::sample));
         round.each_row = [&](const auto& take) { ballots.each_row(take); };

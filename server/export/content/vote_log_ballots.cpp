@@ -95,7 +95,7 @@ void vote_log_ballots::weigh(const log_table& table, const decision& of) {
 
 void vote_log_ballots::add_up() {
     totals_.resize(vote_.options.size());
-    adjustment_.resize(totals_.size());
+    subtotal_.resize(totals_.size());
     for (const auto& [id, one] : groups_)
         for (const auto& [read, count] : one.counted) {
             const std::vector<rational> points = points_of(read->says);
@@ -103,7 +103,7 @@ void vote_log_ballots::add_up() {
                 if (points[i] == 0) continue;
                 const rational sum = points[i] * count;
                 totals_[i] += sum * one.weight;
-                if (!one.shown_weight) adjustment_[i] += sum * (one.weight - 1);
+                if (!one.shown_weight) subtotal_[i] += sum * one.weight;
             }
         }
     for (const auto& [column, count] : hands_) totals_[column] += count;
@@ -160,6 +160,8 @@ vote_log_row vote_log_ballots::row_of(const ballot& one) const {
     if (one.is_spoiled) return {vote_log_row::kind::spoiled};
     if (one.from == nullptr)
         return {one.is == standing::blank ? vote_log_row::kind::abstention : vote_log_row::kind::invalid};
+    // Subtracting these ballots from the totals would leave exactly those with another weight.
+    if (has_subtotal() && !one.weight()) return {};
     vote_log_row row{.weight = one.weight(), .values = values_of(one.read->says)};
     if (has_text()) row.text = ballot_words(vote_, one.read->says, std::string(in_.language()));
     if (totals_.empty()) return row;
@@ -192,8 +194,8 @@ void vote_log_ballots::each_row(const std::function<void(const vote_log_row&)>& 
         for (const auto& [column, count] : hands_) raised[column] = count;
         visit({.is = vote_log_row::kind::hands, .weight = 1.0, .values = raised, .counted = raised});
     }
-    if (withholds_weights_ && !totals_.empty()) {
-        const vote_log_figures added = as_log_figures(adjustment_);
+    if (has_subtotal()) {
+        const vote_log_figures added = as_log_figures(subtotal_);
         visit({.is = vote_log_row::kind::adjustment, .values = added, .counted = added});
     }
 }
