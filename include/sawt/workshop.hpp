@@ -212,6 +212,8 @@ struct vote_round {
     // Read these through attendance.hpp.
     people_count people_at_close{};
     people_by_group groups_at_close{};
+
+    std::set<std::string> withheld_totals{};  // of a number question, before its answers changed; each as JSON
 };
 
 // A wording that was changed when people had voted already: they had read the old one.

@@ -1,6 +1,7 @@
 #include "server/disclosure/sensitive_sums.hpp"
 
 #include "server/record/plan/differences.hpp"
+#include "server/record/state/withheld_totals.hpp"
 
 #include <sawt/content.hpp>
 
@@ -16,15 +17,12 @@ namespace {
 std::vector<rational> sensitive_totals(const workshop& state) {
     std::vector<rational> totals;
     for (const auto& it : state.items())
-        for (const vote_round& round : it->rounds) {
-            if (!asks_for_number(it->plan) || round.status != item_status::closed) continue;
-            const round_result shown = shown_content(it->plan, round, state.count(*it, round));
-            if (!has_sensitive_sums(it->plan, shown)) continue;
-            const auto more = nlohmann::json::parse(shown.total.more);
-            const auto& total = more.at("stats").front().at("total");
-            if (const auto value = parse_rational(total.is_string() ? total.get<std::string>() : total.dump()))
-                totals.push_back(*value);
-        }
+        for (const vote_round& round : it->rounds)
+            for (const std::string& text : withheld_totals_of(state, *it, round)) {
+                const auto total = nlohmann::json::parse(text);
+                if (const auto value = parse_rational(total.is_string() ? total.get<std::string>() : text))
+                    totals.push_back(*value);
+            }
     return totals;
 }
 

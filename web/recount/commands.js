@@ -7,7 +7,7 @@ import { decisionOf, winnersByCount } from './decision.js';
 import { approvingOption } from './figures.js';
 import { orderAtClose, orderAtOpen } from './groups.js';
 import { exclude, turnLock } from './latecomers.js';
-import { applyLimits, limitAnswers } from './limits.js';
+import { applyLimits, limitAnswers, rememberWithheldTotals } from './limits.js';
 import { canBePresent, followMeeting, nonVotersOf } from './meeting.js';
 import { peopleNow } from './people.js';
 import { changePile, setCardMode, setPaperMode, unfinishedPiles, waitsForPapers } from './piles.js';
@@ -52,6 +52,7 @@ export function act(book, context, entry, code) {
   if (entry.type === 'check_in') return checkIn(context, entry);
   const item = book.items.get(entry.item);
   if (!item) return 'unknown-item';
+  if (['open', 'limit', 'exclude'].includes(entry.type)) rememberWithheldTotals(item, context.limit);
   const round = item.rounds[item.rounds.length - 1],
     confirmed = entry.type === 'close' ? entry.present : undefined,
     close = (/** @type {Round} */ one) => {

@@ -17,6 +17,7 @@ export function withholdNumbers({ method, options }, result, { limit, is_closed,
   if (!is_closed) for (const name of ['mean', 'total']) delete stats[name];
   if (stats.total === undefined || !result.stats) delete result.sensitive;
   else if (round?.public_stats && round.public_stats !== JSON.stringify(result.stats)) result.sensitive = true;
+  else if (round?.withheld_totals?.includes(String(stats.total))) result.sensitive = true;
 }
 
 /** @param {{from?: string, below?: string}} bin @param {boolean} is_whole */

@@ -1,5 +1,6 @@
 // The entry `limit`, which excludes typing errors from a closed number question.
 
+import { withholdNumbers } from './histogram.js';
 import { limitsOf } from './methods/number.js';
 import { countRound, isValid } from './round.js';
 import { isOpening } from './sealed.js';
@@ -9,6 +10,16 @@ import { isOpening } from './sealed.js';
 
 /** How many answers the round's limits exclude. @param {Item} item @param {Round} round */
 export const mistypedIn = (item, round) => (round.limits ? Number(countRound(item, round).turnout.invalid) : 0);
+
+/** Call it before an entry that can change the totals. @param {Item} item @param {number} limit the workshop's `group_limit` */
+export function rememberWithheldTotals(item, limit) {
+  if (item.method !== 'number') return;
+  for (const round of item.rounds.filter((one) => one.status === 'closed' && !isOpening(one))) {
+    const result = countRound(item, round);
+    withholdNumbers(item, result, { limit, is_closed: true, round });
+    if (result.sensitive) (round.withheld_totals ??= []).push(String(result.stats[item.options[0].id].total));
+  }
+}
 
 /** @param {Item} item @param {Round} round @param {Round['limits']} limits */
 export function applyLimits(item, round, limits) {

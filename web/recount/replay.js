@@ -42,6 +42,7 @@ const NAME_BYTES_MAX = 320;
  * @property {string[]} [earlier_winners] what the count adopted before each reopening
  * @property {boolean} [has_other_winners] the count at the last close differs from one of those
  * @property {{min?: string, max?: string}} [limits] numbers outside them are excluded as typing errors
+ * @property {string[]} [withheld_totals] of a number question, before its answers changed
  * @property {string} [public_stats] the only figures of a number question whose total is public, as JSON
  * @property {string} [check] code of the log's tree right after the line that closed it
  * @property {T} [void] why the round does not stand; it is counted all the same

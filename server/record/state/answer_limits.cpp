@@ -65,13 +65,4 @@ void apply_limits(const answer_limits& limits, const item& vote, vote_round& rou
     round.limits = limits;
 }
 
-void mark_changed_total(const vote_round& round, outcome& counted) {
-    if (round.public_stats.empty()) return;
-    auto more = nlohmann::json::parse(counted.more);
-    const auto stats = more.find("stats");
-    if (stats == more.end() || !stats->front().contains("total") || stats->dump() == round.public_stats) return;
-    more["sensitive"] = true;
-    counted.more = more.dump();
-}
-
 }  // namespace sawt

@@ -14,7 +14,4 @@ turnout turnout_within(const answer_limits& limits, const item& vote, const vote
 // Counts the round again. The limits must be empty or have passed check_limits.
 void apply_limits(const answer_limits& limits, const item& vote, vote_round& round);
 
-// Marks the total as sensitive if the round has had another one that could be published.
-void mark_changed_total(const vote_round& round, outcome& counted);
-
 }  // namespace sawt

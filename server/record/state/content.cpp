@@ -1,6 +1,6 @@
 #include <sawt/content.hpp>
 
-#include "server/record/state/answer_limits.hpp"
+#include "server/record/state/withheld_totals.hpp"
 #include "server/record/state/hidden_text.hpp"
 
 #include <sawt/verdict.hpp>

@@ -3,6 +3,7 @@
 #include "server/record/plan/released_commands.hpp"
 #include "server/record/state/act_reading.hpp"
 #include "server/record/state/answer_limits.hpp"
+#include "server/record/state/withheld_totals.hpp"
 #include "server/record/state/pile_commands.hpp"
 #include "server/record/state/idea_sorting.hpp"
 #include "server/record/state/project_editing.hpp"
@@ -358,6 +359,8 @@ void workshop::take_deed(const act& done, const moment& at, applied& into) {
     into.done = done.what;
     if (!done.item.empty()) into.items = {done.item};
     item_state* it = to_change(done.item);
+    if (done.what == deed::open || done.what == deed::limit || done.what == deed::exclude)
+        remember_withheld_totals(*this, *it);
     switch (done.what) {
         case deed::open:
             take_open(*it, done, at);
