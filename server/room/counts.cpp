@@ -19,12 +19,22 @@ std::shared_ptr<const disclosure::shown_result> without_groups(disclosure::shown
 // with `batch` accepts that risk.
 bool has_steps(const item& vote) { return vote.batch || vote.weighting.weights.empty(); }
 
+// Where everybody votes on paper, nothing else could fill a step.
+std::uint64_t entered_ballots(const vote_round& round) {
+    return round.hands_raised() + (round.paper == paper_mode::only ? 0 : round.papers);
+}
+
+std::uint64_t filling_ballots(const item& vote, const turnout& cast, std::uint64_t entered) {
+    const std::uint64_t all = disclosure::batched_ballots(vote, cast);
+    return all - std::min(all, entered);
+}
+
 }  // namespace
 
 counts::moment counts::now(const vote_round& round, bool frozen) const {
     if (frozen) return {0, false, of_.frozen()};
     const turnout cast = round.box->cast();
-    return {cast.ballots + cast.superseded, round.status == item_status::closed, nullptr};
+    return {cast.ballots + cast.superseded, round.status == item_status::closed, nullptr, entered_ballots(round)};
 }
 
 bool counts::is_heavy(const item_state& it, const vote_round& round) const {
@@ -67,7 +77,7 @@ std::shared_ptr<const disclosure::shown_result> counts::find_in_steps(const item
     if (least > 1 && round.status == item_status::waiting) return newest;  // zeros, which are no step
     // A slow count from before the close may lack just one ballot, so the last one is waited for.
     if (least <= 1 || of.as_of.closed)
-        of.told = of.next = {newest, of.counted, of.late_shown};
+        of.told = of.next = step_of(of, it.plan, newest);
     else if (has_steps(it.plan))
         step_if_full(of, it.plan, least);
     return of.told.shown;
@@ -77,14 +87,15 @@ std::optional<std::uint64_t> counts::next_step(const item_state& it, const vote_
     const std::uint64_t batch = disclosure::batch_size(of_, it.plan);
     if (batch <= 1 || round.status != item_status::open || !has_steps(it.plan)) return std::nullopt;
     const auto found = known_.find({it.plan.id, round.number, false});
-    const bool has_first_step = found != known_.end() && found->second.next.shown != nullptr;
+    const bool has_first_step =
+        found != known_.end() && (found->second.next.shown != nullptr || found->second.next.filled > 0);
     const turnout cast = round.box->cast();
-    const std::uint64_t unbatched = cast.ballots - disclosure::batched_ballots(it.plan, cast);
+    const std::uint64_t unbatched = cast.ballots - filling_ballots(it.plan, cast, entered_ballots(round));
     if (!has_first_step) return batch + std::max(batch + unbatched, round.ballots_told());
     const known& of = found->second;
     // After a reopening no batch is held back yet, so two must fill before the result changes.
-    const std::uint64_t batches = of.told.counted == of.next.counted ? 2 : 1;
-    return batches * batch + disclosure::batched_ballots(it.plan, of.next.counted->cast) + unbatched;
+    const std::uint64_t batches = of.told.counted == of.next.counted || of.next.shown == nullptr ? 2 : 1;
+    return batches * batch + of.next.filled + unbatched;
 }
 
 std::shared_ptr<const disclosure::shown_result> counts::find(
@@ -98,13 +109,19 @@ std::shared_ptr<const disclosure::shown_result> counts::find(
     return threshold;
 }
 
+counts::step counts::step_of(const known& of, const item& vote, std::shared_ptr<const disclosure::shown_result> shown) {
+    return {std::move(shown), of.counted, of.late_shown, filling_ballots(vote, of.counted->cast, of.as_of.entered),
+        of.as_of.entered > 0};
+}
+
 void counts::step_if_full(known& of, const item& vote, std::uint64_t batch) {
-    const std::uint64_t held = of.next.shown == nullptr ? 0 : disclosure::batched_ballots(vote, of.next.counted->cast);
-    const std::uint64_t full = held + batch, arrived = disclosure::batched_ballots(vote, of.counted->cast);
+    const std::uint64_t full = of.next.filled + batch,
+                        arrived = filling_ballots(vote, of.counted->cast, of.as_of.entered);
     if (arrived < full) return;
     of.step_waits = arrived < full + of.late_shown - of.next.late && now_ms_ < of.late_step_ms;
     if (of.step_waits) return;
-    of.told = std::exchange(of.next, {without_groups(*of.shown), of.counted, of.late_shown});
+    if (of.next.shown != nullptr) of.told = of.next;
+    of.next = step_of(of, vote, without_groups(*of.shown));
     of.late_step_ms = now_ms_ + latecomers::step_ms;
 }
 
@@ -201,6 +218,20 @@ void counts::forget(const std::string& item) {
         of.is_outdated = asked.has_value();
         of.asked = asked;
     }
+}
+
+void counts::forget_papers(const std::string& item) {
+    const vote_round& round = of_.find(item)->now();
+    known& of = known_[{item, round.number, false}];
+    known before = of;
+    forget(item);
+    if (round.paper == paper_mode::only) return;
+    for (step* one : {&before.told, &before.next})
+        if (one->has_entered) *one = {nullptr, nullptr, one->late, one->filled};
+    of.told = before.told;
+    of.next = before.next;
+    of.late = before.late;
+    of.late_step_ms = before.late_step_ms;
 }
 
 bool counts::take(const count_key& key, round_result result, std::int64_t took_us) {

@@ -80,6 +80,10 @@ public:
     // Another vote has this id now, with other options perhaps: nothing that was or is being counted is of it.
     void forget(const std::string& item);
 
+    // A pile was withdrawn. No result that has papers is shown any more, but the next step needs as many ballots as
+    // before.
+    void forget_papers(const std::string& item);
+
     // What count() of the port came to. True when the round has moved since: it wants another count at the next tick.
     bool take(const count_key& of, round_result result, std::int64_t took_us);
 
@@ -89,6 +93,7 @@ private:
         std::uint64_t casts = 0;
         bool closed = false;
         std::shared_ptr<const round_votes> frozen;
+        std::uint64_t entered = 0;  // of the ballots: hands and papers, which fill no step because the staff know them
         friend bool operator==(const moment&, const moment&) = default;
     };
 
@@ -96,7 +101,9 @@ private:
     struct step {
         std::shared_ptr<const disclosure::shown_result> shown;
         std::shared_ptr<const round_result> counted;
-        std::uint64_t late = 0;  // of its ballots
+        std::uint64_t late = 0;    // of its ballots
+        std::uint64_t filled = 0;  // those that fill steps
+        bool has_entered = false;  // hands or papers
     };
 
     struct known {
@@ -121,6 +128,7 @@ private:
     bool is_heavy(const item_state& it, const vote_round& round) const;
     void show(known& of, const item_state& it, const vote_round& round, std::shared_ptr<const round_result> counted);
     void count_here(known& of, const item_state& it, const vote_round& round, bool frozen);
+    static step step_of(const known& of, const item& vote, std::shared_ptr<const disclosure::shown_result> shown);
     void step_if_full(known& of, const item& vote, std::uint64_t batch);
 
     const workshop& of_;

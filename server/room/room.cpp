@@ -278,7 +278,8 @@ void room::refresh_counts(const act& command, const applied& did, bool withdraws
     }
     // These effects depend on the command's members or its vote, so the table cannot declare them.
     const bool changes_groups = command.what == deed::update && is_by_tables(state_.find(command.item)->plan);
-    if (withdraws_papers || changes_groups) counts_.forget(command.item);
+    if (changes_groups) counts_.forget(command.item);
+    if (withdraws_papers) counts_.forget_papers(command.item);
     if (command.what == deed::annul && command.then == "replace")
         counts_.forget(state_.replacement_of(command.item)->plan.id);
 }
