@@ -21,6 +21,7 @@ void add_closing_advice(const disclosure::closing_advice& advice, nlohmann::json
     if (advice.awaits_papers) view["awaits_papers"] = true;
     if (advice.needs_number) view["needs_number"] = true;
     if (advice.holds_timer) view["holds_timer"] = true;
+    if (advice.exposed_phones > 0) view["exposed_phones"] = advice.exposed_phones;
 }
 
 }  // namespace

@@ -12,6 +12,9 @@ struct closing_advice {
     bool awaits_papers = false;       // even a poll must ask
     bool needs_number = false;        // the chair must confirm how many are present
     bool holds_timer = false;         // a countdown may only warn
+
+    // In a secret vote with papers: the other ballots, if they are so few that the teller can work them out.
+    std::uint64_t exposed_phones = 0;
 };
 
 closing_advice advice_on_closing(const workshop& state, const item_state& vote);

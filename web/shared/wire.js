@@ -290,6 +290,7 @@ export const SOURCES_MAX = 200;
  * @property {true} [awaits_papers]
  * @property {true} [needs_number] the chair must confirm how many are present
  * @property {true} [holds_timer] a countdown may only warn
+ * @property {number} [exposed_phones] secret ballots among papers, if they are so few that the teller can work them out
  */
 /** @typedef {Pick<Attendance, 'of' | 'source'> & {recorded: number, counted_at?: number, arrived?: number, not_connected?: number}} RoomAttendance */
 /**

@@ -9,6 +9,7 @@ import { isSecrecyLocked } from '../editor/draft.js';
 import { withSafeIds } from '../editor/ids.js';
 import { definitionOf } from '../editor/item_definition.js';
 import { rareWeights } from '../state/rare_weights.js';
+import { attendanceOf } from '../state/turnout.js';
 import { currentItem, isArmed, isEditable, leftOpen } from '../state/ui.js';
 import { warningFor } from '../state/warnings.js';
 import { askAgain } from './ask_again.js';
@@ -47,6 +48,7 @@ export function Warning() {
   const text = t(`warning_${kind}`, {
     needed: state.workshop?.group_limit ?? 1,
     joined: state.room.voters,
+    phones: attendanceOf(state, item).exposed_phones ?? 0,
     received: tallyOf(state, item.id)?.ballots ?? 0,
     groups: joinFacts(...rareWeights(state, item).map(({ name }) => i18n.pick(name).text)),
   });
@@ -78,6 +80,7 @@ function alternatives(desk, { kind, item }, dismiss) {
   if (kind === 'withheld' || (kind === 'secret_open' && isSecrecyLocked(item))) return [again('ask_again')];
   if (kind === 'secret_open') return [['make-anonymous', 'make_anonymous', replace({ secrecy: 'pseudonymous' })]];
   // "Keep it open" and "Close anyway" are among the usual controls.
+  if (kind === 'secret_papers') return [];
   if (kind === 'secret_close') return [again('close_ask_again')];
   if (kind === 'secret_timer')
     return [

@@ -14,16 +14,17 @@ export const lacksQuorum = (state, item) => attendanceOf(state, item).quorum_met
 
 /** Why closing needs a second press. @param {I18n} i18n @param {State} state @param {Item} item */
 export function closingWarning(i18n, state, item) {
+  if (attendanceOf(state, item).exposed_phones) return i18n.t('close_exposes_phones');
   if (!lacksQuorum(state, item)) return missingWords(i18n, state, item);
   return i18n.t(item.secrecy === 'secret' ? 'close_no_quorum_secret' : 'close_no_quorum');
 }
 
 /** @param {State} state @param {Item} item */
 export function asksBeforeClosing(state, item) {
-  const { awaits_papers = false, complete } = attendanceOf(state, item);
+  const { awaits_papers = false, complete, exposed_phones } = attendanceOf(state, item);
   if (awaits_papers || isPlainPoll(item)) return awaits_papers;
   const is_unfinished = !complete || progressOf(state, item, item.round).incomplete > 0 || cutOffIn(state, item) > 0;
-  return is_unfinished || hasTooFewToClose(state, item) || lacksQuorum(state, item);
+  return is_unfinished || Boolean(exposed_phones) || hasTooFewToClose(state, item) || lacksQuorum(state, item);
 }
 
 /** What a countdown may do at zero. @param {State} state @param {Item} item @param {'warn' | 'close'} [wanted] */

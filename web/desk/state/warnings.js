@@ -5,10 +5,11 @@ import { isWithheld } from '../../shared/result_status.js';
 import { itemsInOrder, tallyOf } from '../../shared/store.js';
 import { rareWeights } from './rare_weights.js';
 import { isWaitingForOptions } from './steps.js';
+import { attendanceOf } from './turnout.js';
 
 /**
  * @typedef {object} Warning
- * @property {'secret_open'|'secret_close'|'secret_timer'|'withheld'|'live_weight'|'live_small'} kind
+ * @property {'secret_open'|'secret_close'|'secret_timer'|'secret_papers'|'withheld'|'live_weight'|'live_small'} kind
  * @property {Item} item the vote that it is about
  */
 
@@ -39,6 +40,7 @@ export function warningFor(state, item, closing) {
 function secretWarning(state, item, closing) {
   if (item.status === 'waiting') return hasTooFewToOpen(state, item) ? 'secret_open' : null;
   if (item.status === 'closed') return needsAskingAgain(state, item) ? 'withheld' : null;
+  if (attendanceOf(state, item).exposed_phones) return 'secret_papers';
   if (!hasTooFewToClose(state, item)) return null;
   if (closing) return 'secret_close';
   return item.ends !== undefined && item.then === 'close' ? 'secret_timer' : null;
