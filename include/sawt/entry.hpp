@@ -119,7 +119,8 @@ enum class deed : std::uint8_t {
     pile,
     paper,
     card_mode,
-    check_in
+    check_in,
+    hide_request
 };
 
 std::string_view to_text(deed what);

@@ -19,7 +19,7 @@
 //      the entries `pile`, `paper` and `card_mode`
 //      `meeting` in agendas; the parameters `majority_rule` and `majority_of`
 //   9  `round` in `reveal` and `hide`; `then` in `void`; `mode` in `tiebreak`
-//      the entry `check_in`; `present` in `close`; `quorum_rule` in `meeting` and in parameters
+//      the entries `check_in` and `hide_request`; `present` in `close`; `quorum_rule` in `meeting` and in parameters
 #pragma once
 
 #include <sawt/entry.hpp>

@@ -247,6 +247,8 @@ struct item_state {
 
     std::string replaces{};  // the id of the annulled vote whose place this one took; "" for none
 
+    std::set<std::string> hide_requests{};  // terms that wait for the facilitator's decision
+
     // The round whose verdict is that of the item: the one that was named, else the last closed one with counted
     // ballots; never a void one. Null until there is one. A round that was opened by mistake and got no ballot changes
     // nothing.
@@ -271,6 +273,12 @@ struct item_state {
     // The titles, options and translations that voters could read in this round and that were edited later: each as it
     // was, and as it became.
     std::vector<std::pair<std::string, std::string>> wordings_edited_since(const vote_round& round) const;
+};
+
+// A vote's title, or the text or detail of one of its options.
+struct ballot_text {
+    std::string item;
+    local_text text;
 };
 
 // An item that nothing has happened to yet; a vote waits in its first round.
@@ -442,6 +450,9 @@ public:
 
     // Options that a vote once had, with placeholders for texts that quote what is hidden now.
     std::vector<option> without_hidden_text(const item& vote, std::vector<option> options) const;
+
+    // The first text of an opened vote that hiding this term of `source` replaces, whether or not it is hidden now.
+    std::optional<ballot_text> ballot_text_quoting(const item_state& source, const std::string& term) const;
 
     // Counts a round as it stands.
     round_result count(const item_state& of, const vote_round& round) const;

@@ -203,6 +203,7 @@ decision decide(const workshop& state, const actor& who, const act_request& aske
     if (auto why = done.what == deed::plan_register ? planning::check_register_on_arrival(done, now) : std::nullopt)
         return *std::move(why);
     if (auto why = disclosure::check_command(state, done)) return *std::move(why);
+    if (done.what == deed::cover) done.mode.reset();  // it was only a condition, which the log does not need
     return if_lawful(state, std::move(done));
 }
 

@@ -89,6 +89,8 @@ void add_vote_settings(const disclosure::vote_settings& vote, json& view) {
     if (vote.covered != nullptr)
         for (const auto& [word, why] : *vote.covered)
             view["covered"].push_back({{"word", word}, {"text", to_json(why)}});
+    for (const auto& [word, on] : vote.hide_requests)
+        view["hide_requests"].push_back({{"word", word}, {"item", on.item}, {"text", to_json(on.text)}});
     if (!vote.hidden_options.empty()) view["hidden_options"] = vote.hidden_options;
     view["method"] = vote.method;
     if (const method_traits* traits = traits_of(vote.method))

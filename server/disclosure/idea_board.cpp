@@ -138,10 +138,10 @@ bool changes_opened_vote(const workshop& state, const act& command, const item& 
     });
 }
 
-// The counts of a word cloud or of a write-in election are a tally.
+// The counts of a word cloud are a tally. In a write-in election, sorting or hiding would change the winner.
 bool is_open_to_assistants(const item& vote, const vote_round& round) {
-    return round.revealed ||
-        (!decides(vote) && (vote.as_cards || asks_for_reasons(vote) || !categories_of(vote).empty()));
+    return !decides(vote) &&
+        (round.revealed || vote.as_cards || asks_for_reasons(vote) || !categories_of(vote).empty());
 }
 
 }  // namespace
@@ -182,6 +182,27 @@ std::optional<refusal> check_board_access(const workshop& state, const act& comm
         return refuse_command("topic-in-vote", "a vote on this topic has opened");
     if (command.what != deed::sort || !mixes_categories(command, it->plan, *round)) return std::nullopt;
     return refuse_command("other-category", "a topic takes only ideas of its own category");
+}
+
+std::optional<refusal> check_hiding(const workshop& state, const act& command) {
+    if (command.mode && command.mode != "keep-ballots") return malformed_command("mode must be keep-ballots");
+    const item_state* it = state.find(command.item);
+    if (it == nullptr || !collects_texts(it->plan)) return std::nullopt;  // the state machine refuses these
+    const bool is_assistant = command.by == "assistant";
+    const auto has_board = [&](const vote_round& round) { return sees_board(audience::assistant, *it, round); };
+    if (is_assistant && (command.state || std::none_of(it->rounds.begin(), it->rounds.end(), has_board)))
+        return refusal{reason::not_allowed, "", {}};
+    if (state.objection(command)) return std::nullopt;
+    const auto is_on_ballot = [&] {
+        return state.ballot_text_quoting(*it, term_in(it->plan, command.word)).has_value();
+    };
+    if (command.what == deed::hide_request)
+        return command.state || is_on_ballot()
+            ? std::nullopt
+            : std::optional(malformed_command("word must be on a ballot; use cover"));
+    if ((is_assistant || command.mode) && is_on_ballot())
+        return refuse_command("idea-in-vote", "a vote that has opened quotes this idea");
+    return std::nullopt;
 }
 
 }  // namespace sawt::disclosure

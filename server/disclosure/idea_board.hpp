@@ -43,4 +43,7 @@ idea_board idea_board_of(const item& vote, const vote_round& round);
 // what an opened vote is about.
 std::optional<refusal> check_board_access(const workshop& state, const act& command);
 
+// For `cover`, `uncover` and `hide_request`. Only the facilitator may change the wording of a vote that has opened.
+std::optional<refusal> check_hiding(const workshop& state, const act& command);
+
 }  // namespace sawt::disclosure

@@ -102,6 +102,8 @@ entry_number last_exported_entry(const workshop& state) { return state.last_publ
 // numbers. Two cut-offs therefore identify whoever joined between them. Pseudonyms last for all rounds of a vote.
 std::optional<refusal> check_command(const workshop& state, const act& command) {
     if (is_board_command(command.what)) return check_board_access(state, command);
+    if (command.what == deed::cover || command.what == deed::uncover || command.what == deed::hide_request)
+        return check_hiding(state, command);
     if (command.what == deed::limit) return check_quartiles_seen(state, command);
     if (command.what != deed::exclude || !command.since) return std::nullopt;
     const item_state* it = state.find(command.item);

@@ -167,6 +167,9 @@ vote_settings visible_item::settings() const {
         if (!plan.role) vote.assumed_role = role_of(*state_, *item_);
         vote.possible_roles = possible_roles(plan);
         vote.covered = &plan.covered;
+        for (const std::string& term : item_->hide_requests)
+            if (auto quoting = state_->ballot_text_quoting(*item_, term); quoting && !plan.covered.contains(term))
+                vote.hide_requests.emplace(term, *std::move(quoting));
         for (const option& one : plan.options)
             if (is_option_hidden(*state_, *item_, one)) vote.hidden_options.push_back(one.id);
     }

@@ -44,10 +44,11 @@ struct vote_settings {
     std::optional<bool> priorities{};
     chart_layout layout{};
     std::optional<round_ref> runoff_of{};
-    const option_source* based_on = nullptr;    // staff only
-    std::optional<item_role> assumed_role{};    // staff only; of a vote without a recorded role
-    std::vector<item_role> possible_roles{};    // staff only
-    std::vector<std::string> hidden_options{};  // staff only; the ids of those that others are not sent
+    std::map<std::string, ballot_text> hide_requests{};  // staff only; by term
+    const option_source* based_on = nullptr;             // staff only
+    std::optional<item_role> assumed_role{};             // staff only; of a vote without a recorded role
+    std::vector<item_role> possible_roles{};             // staff only
+    std::vector<std::string> hidden_options{};           // staff only; the ids of those that others are not sent
 
     // Staff only, if the meeting has rules: what the vote itself states.
     const std::string* own_params = nullptr;

@@ -11,7 +11,7 @@ import { connect, Connection, Facilitator } from '../support/client.mjs';
 import { call, outcome } from '../support/http.mjs';
 import { Server } from '../support/server.mjs';
 
-const ALLOWED_COMMANDS = ['cover', 'uncover', 'moderate', 'sort', 'retitle', 'flipchart', 'pile'];
+const ALLOWED_COMMANDS = ['cover', 'uncover', 'moderate', 'sort', 'retitle', 'flipchart', 'pile', 'hide_request'];
 const ALLOWED_MESSAGES = ['hello', 'act', 'board', 'working', 'ping', 'rest', 'follow'];
 
 async function start(t) {

@@ -138,6 +138,7 @@ export function act(book, context, entry, code) {
       return null;
     case 'cover':
     case 'uncover':
+    case 'hide_request':
       return hideResponse(item, entry);
     case 'sort':
     case 'retitle':

@@ -18,9 +18,10 @@ export function termNamed({ params: { reasons, languages, merge_ta_marbuta } }, 
   return term !== '' && isReasonCategory(category) ? `${category} ${term}` : '';
 }
 
-/** `cover` and `uncover`. @param {Item} item @param {any} entry @returns {string | null} why it is refused */
-export function hideResponse(item, { type, word, text }) {
+/** `cover`, `uncover` and `hide_request`. @param {Item} item @param {any} entry @returns {string | null} why it is refused */
+export function hideResponse(item, { type, word, text, state }) {
   const term = item.method === 'words' ? termNamed(item, word ?? '') : '';
+  if (type === 'hide_request') return term === '' || (state ?? 'declined') !== 'declined' ? 'bad-act' : null;
   if (term === '' || (type === 'cover' ? !text : !item.hidden.has(term))) return 'bad-act';
   item.hidden[type === 'cover' ? 'add' : 'delete'](term);
   return null;

@@ -24,7 +24,7 @@ interface CommandMembers {
   lock: 'since';
   unlock: never;
   exclude: 'item' | 'round' | 'since';
-  cover: 'item' | 'word' | 'text';
+  cover: 'item' | 'word' | 'text' | 'mode';
   uncover: 'item' | 'word';
   merge: 'item' | 'round' | 'options';
   part: 'item' | 'round' | 'options';
@@ -52,6 +52,7 @@ interface CommandMembers {
   pile: 'item' | 'round' | 'pile' | 'state' | 'count' | 'papers';
   paper: 'item' | 'round' | 'mode';
   card_mode: 'card' | 'mode';
+  hide_request: 'item' | 'word' | 'state';
 }
 
 export type CommandName = keyof CommandMembers;

@@ -153,6 +153,7 @@ export const SOURCES_MAX = 200;
  * @property {number} [current] the round that screens show
  * @property {string} [replaces] the annulled vote whose place it took
  * @property {string} [replaced_by] the vote that took its place
+ * @property {{word:string, item:string, text:T}[]} [hide_requests] each with the vote and its text that quote the word
  * @property {{word:string, text:T}[]} [covered] words that were taken down, for those who may show them again
  * @property {boolean} [shuffle]
  * @property {OptionReasons[]} [reasons] of a request for reasons, or on phones of a vote that has some

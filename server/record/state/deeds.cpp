@@ -11,7 +11,7 @@ namespace command_table {
 using namespace command_flag;
 using target = command_target;
 
-constexpr std::array<command_properties, 54> rows = {{
+constexpr std::array<command_properties, 55> rows = {{
     {"open", " item round ", deed::open, target::vote, 1, "did_open",
         pins_round | changes_group_merging | starts_or_ends_voting},
     {"close", " item round present ", deed::close, target::vote, 1, "did_close", pins_round | starts_or_ends_voting},
@@ -40,7 +40,8 @@ constexpr std::array<command_properties, 54> rows = {{
     {"unlock", "", deed::unlock, target::none, 1, "did_unlock", keeps_results | changes_admission},
     {"exclude", " item round since ", deed::exclude, target::vote, 1, "did_exclude",
         resends_tally | changes_group_merging},
-    {"cover", " item word text ", deed::cover, target::vote, 1, "did_cover", for_assistant | changes_hidden_content},
+    {"cover", " item word text mode ", deed::cover, target::vote, 1, "did_cover",
+        for_assistant | changes_hidden_content},
     {"uncover", " item word ", deed::uncover, target::vote, 1, "did_uncover", for_assistant | changes_hidden_content},
     {"merge", " item round options ", deed::merge, target::vote, 1, "did_merge"},
     {"part", " item round options ", deed::part, target::vote, 1, "did_part"},
@@ -80,6 +81,8 @@ constexpr std::array<command_properties, 54> rows = {{
     {"paper", " item round mode ", deed::paper, target::vote, 8, "", pins_round | keeps_results | unreported},
     {"card_mode", " card mode ", deed::card_mode, target::none, 8, "", keeps_results | unreported},
     {"check_in", "", deed::check_in, target::none, 9, "", keeps_results | unreported | not_from_console},
+    {"hide_request", " item word state ", deed::hide_request, target::vote, 9, "",
+        keeps_results | unreported | for_assistant},
 }};
 
 constexpr bool is_in_enum_order() {

@@ -79,7 +79,8 @@ void add_project(const vote_round& round, const std::string& project, hidden_sou
 
 using linked_options = std::map<const option*, const item*>;
 
-void follow(const workshop& state, const option_source& from, hidden_sources& into, linked_options& earlier) {
+void follow(const workshop& state, const hidden_text_finder& finder, const option_source& from, hidden_sources& into,
+    linked_options& earlier) {
     const item_state* source = state.find(from.item);
     const vote_round* round = source == nullptr ? nullptr : source->round(from.round);
     if (round == nullptr) return;
@@ -90,7 +91,9 @@ void follow(const workshop& state, const option_source& from, hidden_sources& in
             add_project(*round, name, into);
             continue;
         }
-        if (is_covered(vote, name)) into.ideas[vote.id].insert(bare_term(vote, term_in(vote, name)));
+        if (const std::string term = finder.has_hidden_content() ? term_in(vote, name) : "";
+            finder.is_hidden(vote, term))
+            into.ideas[vote.id].insert(bare_term(vote, term));
         for (const option& one : vote.options)
             if (one.id == name) earlier.emplace(&one, &vote);
     }
@@ -164,6 +167,14 @@ hidden_text_finder::hidden_text_finder(const workshop& state, const std::map<std
     }
 }
 
+hidden_text_finder::hidden_text_finder(const workshop& state, const std::map<std::string, entry_number>& wordings_since,
+    const item_state& source, const std::string& term)
+    : state_(state), wordings_since_(wordings_since), only_in_(&source.plan), only_term_(term) {
+    written_vote& only = votes_by_spelling_[quoting::spelling_key(source.plan)].emplace_back(written_vote{&source});
+    if (std::string bare = quoting::bare_term(source.plan, term); quoting::is_distinctive(bare))
+        only.distinctive_terms.push_back(std::move(bare));
+}
+
 hidden_sources hidden_text_finder::sources_of(const item& vote, const option& one) const {
     constexpr int links_max = 5;
     hidden_sources found;
@@ -173,7 +184,7 @@ hidden_sources hidden_text_finder::sources_of(const item& vote, const option& on
         for (const auto& [linked, owner] : std::exchange(next, {})) {
             found.votes.insert(owner->carries);
             if (owner->based_on) found.votes.insert(owner->based_on->item);
-            for (const option_source& from : linked->from) quoting::follow(state_, from, found, next);
+            for (const option_source& from : linked->from) quoting::follow(state_, *this, from, found, next);
         }
     return found;
 }
@@ -198,7 +209,7 @@ bool hidden_text_finder::quotes_vote(const written_vote& source, const std::stri
     // A participant must not be able to blank a prepared text by copying it into a response that gets hidden.
     const auto since = wordings_since_.find(wording);
     if (since != wordings_since_.end() && since->second <= source.vote->rounds.front().opened) return false;
-    if (sources.votes.contains(vote.id) && vote.covered.contains(term)) return true;
+    if (sources.votes.contains(vote.id) && is_hidden(vote, term)) return true;
     return std::any_of(source.distinctive_terms.begin(), source.distinctive_terms.end(),
         [&](const std::string& hidden) { return term.find(hidden) != std::string::npos; });
 }

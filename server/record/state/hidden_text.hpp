@@ -36,6 +36,13 @@ public:
     // Both must outlive the finder. `wordings_since` is as in `workshop`.
     hidden_text_finder(const workshop& state, const std::map<std::string, entry_number>& wordings_since);
 
+    // As if this term of `source` were the only hidden response.
+    hidden_text_finder(const workshop& state, const std::map<std::string, entry_number>& wordings_since,
+        const item_state& source, const std::string& term);
+
+    bool is_hidden(const item& vote, const std::string& term) const {
+        return only_in_ == nullptr ? vote.covered.contains(term) : &vote == only_in_ && term == only_term_;
+    }
     bool has_hidden_content() const { return has_hidden_answers_ || !votes_by_spelling_.empty(); }
     hidden_sources sources_of(const item& vote, const option& one) const;
 
@@ -59,6 +66,8 @@ private:
     // The votes with hidden responses. Those with the same spelling rules share one normalisation of each text.
     std::map<std::string, std::vector<written_vote>> votes_by_spelling_;
     bool has_hidden_answers_ = false;
+    const item* only_in_ = nullptr;
+    std::string only_term_;
 };
 
 // The title that the organisers gave the topic at this position; "" if there is none, or if it quotes a hidden idea.

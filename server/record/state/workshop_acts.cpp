@@ -254,6 +254,7 @@ void workshop::take_exclusion(item_state& it, const act& done) {
 
 void workshop::take_cover(item_state& it, const act& done) {
     const std::string term = term_in(it.plan, done.word);
+    it.hide_requests.erase(term);
     if (done.what == deed::cover)
         it.plan.covered[term] = done.text;
     else
@@ -411,6 +412,12 @@ void workshop::take_deed(const act& done, const moment& at, applied& into) {
         case deed::uncover:
             take_cover(*it, done);
             touch_what_grew(done.item, into);
+            break;
+        case deed::hide_request:
+            if (done.state)
+                it->hide_requests.erase(term_in(it->plan, done.word));
+            else
+                it->hide_requests.insert(term_in(it->plan, done.word));
             break;
         case deed::sort:
         case deed::retitle:

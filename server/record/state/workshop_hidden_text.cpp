@@ -109,6 +109,21 @@ void workshop::replace_hidden_text(const act& command, std::set<std::string> res
     }
 }
 
+std::optional<ballot_text> workshop::ballot_text_quoting(const item_state& source, const std::string& term) const {
+    const hidden_text_finder finder(*this, wordings_since_, source, term);
+    for (const auto& it : items_) {
+        if (it->rounds.empty() || it->rounds.front().opened == 0) continue;
+        const item& vote = it->as_logged == nullptr ? it->plan : *it->as_logged;
+        if (finder.quotes(vote.title, {})) return ballot_text{vote.id, vote.title};
+        for (const option& one : vote.options) {
+            const hidden_sources sources = finder.sources_of(vote, one);
+            for (const local_text* text : {&one.text, &one.detail})
+                if (finder.quotes(*text, sources)) return ballot_text{vote.id, *text};
+        }
+    }
+    return std::nullopt;
+}
+
 std::vector<option> workshop::without_hidden_text(const item& vote, std::vector<option> options) const {
     if (options.empty()) return options;
     const hidden_text_finder finder(*this, wordings_since_);

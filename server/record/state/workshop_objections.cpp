@@ -315,6 +315,9 @@ std::optional<refusal> objection_to_hands(const act& done, const item_state& it)
 std::optional<refusal> objection_to_cover(const act& done, const item_state& it) {
     const std::string term = term_in(it.plan, done.word);
     if (term.empty()) return refuse_command("no-such-idea", "word must be a written response in this vote");
+    if (done.what == deed::hide_request)
+        return done.state && done.state != "declined" ? std::optional(malformed_command("state must be declined"))
+                                                      : std::nullopt;
     if (done.what == deed::cover)
         return done.text.empty() ? std::optional(refuse_command("reason-needed", "cover needs a reason in text"))
                                  : std::nullopt;
@@ -388,6 +391,7 @@ std::optional<refusal> workshop::objection_to(const act& done) const {
             return objection_to_exclusion(
                 done, *it, done.round ? it->round(*done.round) : &it->now(), plan_.rules.group_limit);
         case deed::cover:
+        case deed::hide_request:
         case deed::uncover: return objection_to_cover(done, *it);
         case deed::sort:
         case deed::retitle:

@@ -4,6 +4,7 @@ import { stacksOf } from '../../shared/stacks.js';
 import { tallyOf } from '../../shared/store.js';
 import { InviteAssistant } from '../assistant/link_dialog.jsx';
 import { Dialog, showDialog } from '../components/dialog.jsx';
+import { HideRequests } from '../ideas/hide_requests.jsx';
 import { sampleSorting } from '../sample/sorting.js';
 import { isStory } from '../sample/story.js';
 import { Notices } from '../shell/notices.jsx';
@@ -59,6 +60,7 @@ export function createSorting(desk) {
         { act: 'sort-finish', label: desk.t('board_done'), tone: 'act' },
       ]}
     >
+      <HideRequests />
       <IdeaBoard item={item} round={round} />
     </Dialog>
   );

@@ -15,7 +15,7 @@ export const hasBoard = (item) => item.form?.ballot === 'texts' && item.status !
 export const collectsIdeas = (item) => isCards(item) || asksForReasons(item) || categoriesOf(item).length > 0;
 
 /** Whether an assistant is offered its board. @type {(item: Item, state?: State) => boolean} */
-export const canSort = (item) => hasBoard(item) && collectsIdeas(item) && (!item.decides || item.revealed === true);
+export const canSort = (item) => hasBoard(item) && collectsIdeas(item) && !item.decides;
 
 /** Whether organisers may add words of their own: titles, and ideas from flip charts. @param {Item} item */
 export const takesWording = (item) => !item.decides && !asksForReasons(item);

@@ -140,6 +140,13 @@ export function createSession(desk, item, round, storage) {
     refresh(next.term);
   }
 
+  /** @param {Idea} idea */
+  async function requestHiding({ term, text }) {
+    postponed.add(term);
+    const { done } = await desk.ask({ do: 'hide_request', item, word: term });
+    if (done) view.news = { key: 'hide_asked', args: { text }, is_warning: true };
+  }
+
   /** Shows their effect at once. @param {Command[]} commands @param {string} [wanted] @returns {Promise<boolean[]>} which were accepted */
   function send(commands, wanted) {
     const steps = commands.map((command) => /** @type {(typeof pending)[number]} */ ({ command }));
@@ -148,12 +155,13 @@ export function createSession(desk, item, round, storage) {
     return Promise.all(
       steps.map(async (step) => {
         const { command } = step,
-          idea = sent.ideas.get(command.options?.[0] ?? ''),
+          idea = sent.ideas.get(command.options?.[0] ?? command.word ?? ''),
           answer = await desk.ask(/** @type {Act} */ ({ ...command, item, round }));
         step.entry = answer.done ? answer.entry : 0;
         if (command.what) last_entry = Math.max(last_entry, step.entry ?? 0);
         if (!answer.done)
           view.news = { key: 'no_answer', text: answer.text, args: idea && { about: idea.text }, is_warning: true };
+        if (command.do === 'cover' && answer.cause === 'idea-in-vote' && idea) await requestHiding(idea);
         if (!answer.done || (step.entry ?? 0) <= sent.entry) refresh();
         return answer.done;
       }),
@@ -253,7 +261,7 @@ export function createSession(desk, item, round, storage) {
     hide: (reason, idea = meantIdea()) =>
       idea &&
       perform(
-        { do: 'cover', word: idea.term, text: reason },
+        { do: 'cover', word: idea.term, text: reason, mode: 'keep-ballots' },
         [{ do: 'uncover', word: idea.term }],
         { key: 'cover_done' },
         idea.term,

@@ -18,7 +18,9 @@ const showText = (desk, item, word) => desk.perform({ do: 'uncover', item, word 
 
 /** Offers to show it again. @param {Desk} desk @param {string} item @param {string} word */
 export async function hideText(desk, item, word) {
-  if (!(await desk.perform({ do: 'cover', item, word, text: DEFAULT_REASON })).done) return;
+  const answer = await desk.ask({ do: 'cover', item, word, text: DEFAULT_REASON, mode: 'keep-ballots' });
+  if (answer.cause === 'idea-in-vote') return void desk.perform({ do: 'hide_request', item, word });
+  if (!answer.done) return desk.notices.refuse(answer.text ?? desk.i18n.t('no_answer'));
   const undo = { act: 'undo-cover', label: 'uncover', run: () => showText(desk, item, word) };
   desk.notices.offer('cover_done', {}, undo, UNDO_MS);
 }

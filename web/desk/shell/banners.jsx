@@ -3,6 +3,7 @@
 import { openVotes } from '../../shared/store.js';
 import { Banner } from '../components/banner.jsx';
 import { useDesk } from '../components/context.js';
+import { HideRequests } from '../ideas/hide_requests.jsx';
 import { UnfilledSeats } from '../meeting/unfilled_seats.jsx';
 import { lockButton } from '../present/actions.js';
 import { trackButtons } from '../projects/track_buttons.js';
@@ -41,6 +42,7 @@ export function WorkshopWarnings() {
       )}
       <Joining />
       <CutOff />
+      <HideRequests />
       <UnfilledSeats />
       {leftOpen(state).map((item) => (
         <StillOpen key={item.id} item={item} />

@@ -7,7 +7,7 @@ import { ACT, REFUSED, RECEIPT } from '../../shared/wire.js';
 
 /** @typedef {import('../../shared/wire.js').Message} Message */
 /** @typedef {import('../../shared/command_types.js').Act} Act */
-/** @typedef {{done: boolean, reason?: string, text?: string, item?: string, entry?: number}} Answer `entry`: where what was done stands in the log */
+/** @typedef {{done: boolean, reason?: string, cause?: string, text?: string, item?: string, entry?: number}} Answer `entry`: where what was done stands in the log */
 /** @typedef {{message: Message, at: number, settle: (answer: Answer) => void}} Waiting */
 
 /** Chosen: longer than a Wi-Fi hand-over, shorter than a facilitator's patience. */
@@ -69,6 +69,7 @@ export function createActs({
         settle(message.id, {
           done: false,
           reason: message.reason,
+          cause: message.cause,
           text: message.cause_text ?? message.text,
           item: message.item,
         });

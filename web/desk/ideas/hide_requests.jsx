@@ -1,0 +1,36 @@
+// Asks the facilitator whether to hide an idea that is on the ballot of a vote that has opened.
+
+import { itemsInOrder } from '../../shared/store.js';
+import { Banner } from '../components/banner.jsx';
+import { useDesk } from '../components/context.js';
+import { DEFAULT_REASON } from './hidden_texts.jsx';
+
+export function HideRequests() {
+  const { t, i18n, state, perform } = useDesk(),
+    requests = itemsInOrder(state).flatMap(({ id, hide_requests = [] }) =>
+      hide_requests.map((one) => ({ ...one, id })),
+    );
+  return (
+    <>
+      {requests.map(({ id, word, item, text }) => (
+        <Banner
+          key={`${id}/${word}`}
+          data-hide-request={word}
+          text={t('hide_request', { text: i18n.pick(text).text, title: i18n.pick(state.items[item]?.title).text })}
+          list={[
+            {
+              act: 'decline-hiding',
+              label: t('hide_request_no'),
+              run: () => perform({ do: 'hide_request', item: id, word, state: 'declined' }),
+            },
+            {
+              act: 'confirm-hiding',
+              label: t('hide_request_yes'),
+              run: () => perform({ do: 'cover', item: id, word, text: DEFAULT_REASON }),
+            },
+          ]}
+        />
+      ))}
+    </>
+  );
+}
