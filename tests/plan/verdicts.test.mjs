@@ -200,6 +200,7 @@ test('withdrawing versions and reports, and backdating new ones, erases nothing 
     /1 of 1 \/ Approved targets met[^|]*Version 1: 0 of 1/,
     /\| Version 1 \| Board \/ Withdrawn on 31 December 2025: Clerical error/,
     eased,
+    /Needs attention[^#]*Changes in version 3: 2\s+Version 1 · Withdrawn on[^#]*Firms \(Target\)[^#]*Energy audits \(Deadline\)/,
     /Corrections to report 1[^#]*Clerical error[^#]*Firms[^#]*\| 11 \/ 30 June 2025 \| – \|/,
     /Energy audits[^|]*\| Not started \| June 2026[^|]*Version 1: March 2025/,
     /Reduced after this period: Municipality: 60,000 EUR\. Committed now: 0 EUR/,
@@ -223,6 +224,7 @@ test('a report lists a reading that was removed on a later day, but not a slip',
   const report = await plan.report('&report=1'),
     listed = /Readings that were changed or removed[^#]*Firms[^#]*\| 22 \/ 31 December 2025 \| – \|/;
   assert.match(report, listed);
+  assert.match(report, /Needs attention[^#]*changed or removed\s+Firms: 22 \(31 December 2025\)/);
   assert.doesNotMatch(await plan.report(), listed, 'only one report lists it');
   await record(plan.running, { withdraw: { report: 1 }, reason: 'Clerical error' });
   assert.match(await plan.report(), listed);

@@ -227,7 +227,48 @@ std::vector<const review_decision*> declined_decisions(const strategy_plan& plan
     return all;
 }
 
+// One line for each part of the plan, with the kinds of its changes.
+std::string changes_by_subject(const voice& in, const std::vector<plan_difference>& changes) {
+    std::vector<std::pair<std::string, std::vector<std::string>>> parts;
+    for (const plan_difference& one : changes) {
+        const std::string indicator = quoted_wording(in, one.indicator_name), kind = change_name(in, one),
+                          subject = indicator.empty() ? changed_subject(in, one) : isolated(indicator);
+        if (parts.empty() || parts.back().first != subject) parts.push_back({subject, {}});
+        if (std::ranges::count(parts.back().second, kind) == 0) parts.back().second.push_back(kind);
+    }
+    std::vector<std::string> lines;
+    lines.reserve(parts.size());
+    for (const auto& [subject, kinds] : parts) lines.push_back(subject + " (" + joined(kinds, " · ") + ")");
+    return joined(lines, "\n");
+}
+
 }  // namespace
+
+std::vector<std::string> change_points(const voice& in, const strategy_plan& plan) {
+    std::vector<std::string> points;
+    if (!plan.period || keeps_issued_figures(plan)) return points;
+    const auto add = [&](std::string_view title, const std::vector<plan_difference>& changes, const std::string& note) {
+        if (changes.empty()) return;
+        points.push_back(joined_nonempty(
+            {in(words::pair, title, in.number(changes.size())), note, changes_by_subject(in, changes)}, "\n"));
+    };
+    const auto& previous = plan.period->previous;
+    for (std::size_t i = 1; i < plan.versions.size(); ++i) {
+        const approved_version &before = plan.versions[i - 1].version, &one = plan.versions[i].version;
+        if (previous && one.recorded_entry < previous->entry && one.date <= previous->to) continue;
+        add(in(words::changes_in_version, in.number(std::uint64_t{one.number})), plan.versions[i].revisions,
+            before.withdrawn ? version_label(in, before) + " · " + withdrawal_text(in, before) : "");
+    }
+    add(in(words::changes_since_approval), plan.version ? plan.revisions : plan.changes_since_withdrawn, "");
+    std::vector<std::string> readings{std::string(in(words::changes_to_readings))};
+    for (const plan_difference& one : plan.period->replaced_readings) {
+        const strategy_cell before = changed_figure(in, one.before, one, plan.money);
+        readings.push_back(in(
+            words::pair, isolated(quoted_wording(in, one.indicator_name)), before.text + " (" + before.beneath + ")"));
+    }
+    if (readings.size() > 1) points.push_back(joined(readings, "\n"));
+    return points;
+}
 
 std::string entered_late_note(const voice& in, const plan_difference& of) {
     using kind = plan_difference::kind;
@@ -238,11 +279,21 @@ std::string entered_late_note(const voice& in, const plan_difference& of) {
 }
 
 std::string approved_title_note(const voice& in, const strategy_plan& plan, const plan_project& of) {
-    for (const plan_difference& one : plan.revisions)
-        if (one.is == plan_difference::kind::field && one.field == "what" && one.subject == of.subject && of.approved)
-            return is_lost_in_translation(in, one)
-                ? std::string(in(words::change_same_translation))
-                : approved_note(in, isolated(quoted_wording(in, one.before.text)), "");
+    const auto is_renaming = [&](const plan_difference& one) {
+        return one.is == plan_difference::kind::field && one.field == "what" && one.subject == of.subject;
+    };
+    const std::string same_translation(in(words::change_same_translation));
+    if (const auto one = std::ranges::find_if(plan.revisions, is_renaming); one != plan.revisions.end() && of.approved)
+        return is_lost_in_translation(in, *one) ? same_translation
+                                                : approved_note(in, isolated(quoted_wording(in, one->before.text)), "");
+    for (std::size_t i = 1; i < plan.versions.size() && plan.period; ++i) {
+        const std::vector<plan_difference>& changes = plan.versions[i].revisions;
+        const auto one = std::ranges::find_if(changes, is_renaming);
+        if (one == changes.end()) continue;
+        if (is_lost_in_translation(in, *one)) return same_translation;
+        return in(words::pair, version_label(in, plan.versions[i - 1].version),
+            isolated(quoted_wording(in, one->before.text)));
+    }
     return {};
 }
 

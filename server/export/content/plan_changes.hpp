@@ -47,10 +47,15 @@ bool has_rooms_projects(const strategy_plan& plan);
 strategy_part revisions_part(const voice& in, const strategy_plan& plan);
 std::vector<strategy_part> corrections_parts(const voice& in, const strategy_plan& plan);
 
+// For a report's first page: which commitments and readings have changed. Each point is a title, a line break and a
+// text.
+std::vector<std::string> change_points(const voice& in, const strategy_plan& plan);
+
 // That a deadline or target was changed when it was already due, which could hide that it was missed.
 std::string entered_late_note(const voice& in, const plan_difference& of);
 
-// The project's approved title, if it was renamed since.
+// The project's approved title if it was renamed since, or else in a report its title before a later version renamed
+// it.
 std::string approved_title_note(const voice& in, const strategy_plan& plan, const plan_project& of);
 
 // "Version 1: May 2027", if a later version moved the project's deadline.

@@ -192,6 +192,7 @@ strategy_part attention_part(const voice& in, const strategy_plan& plan) {
         for (const plan_indicator& one : result.details->indicators)
             if (!result.is_dropped)
                 add(in(words::pair, result.level, isolated(one.name) + unit_after_name(one)), shortfall_text(in, one));
+    std::ranges::move(change_points(in, plan), std::back_inserter(part.points));
     return part;
 }
 
