@@ -65,3 +65,18 @@ test('weights do not tell small groups apart, and the rows still add up', async 
   }
   assert.equal(contents[0], contents[1]);
 });
+
+test('a named vote keeps the ballots of small groups, without their weights', async (t) => {
+  const groups = [1, 2].map((weight) => ({ id: `g${weight}`, name: 'Sample', weight })),
+    hellos = groups.map(({ id }) => ({ group: id, name: `Person ${id}` })),
+    day = await openWorkshop(t, [poll('v', { secrecy: 'named' })], hellos, { groups });
+  await hold(day, 'v', choosing('ab'));
+  assert.deepEqual(
+    tableOf((await day.sheets())[0]).rows.map(({ Ballot, Weight, A, B }) => [Ballot, Weight, A, B]),
+    [
+      [1, null, 1, 0],
+      [2, null, 0, 1],
+      ['Adjustment for weights', null, 0, 1],
+    ],
+  );
+});

@@ -22,7 +22,7 @@ struct vote_log_column {
 using vote_log_figures = std::vector<std::optional<double>>;
 
 struct vote_log_row {
-    // `adjustment` is the weighted subtotal of small groups, whose own rows then have no figures.
+    // `adjustment` makes up the totals if weights are withheld. In an anonymous vote those ballots have no figures.
     enum class kind : std::uint8_t { ballot, abstention, invalid, hands, adjustment, spoiled };
 
     kind is = kind::ballot;

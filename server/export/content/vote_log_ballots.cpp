@@ -95,7 +95,7 @@ void vote_log_ballots::weigh(const log_table& table, const decision& of) {
 
 void vote_log_ballots::add_up() {
     totals_.resize(vote_.options.size());
-    subtotal_.resize(totals_.size());
+    adjustment_.resize(totals_.size());
     for (const auto& [id, one] : groups_)
         for (const auto& [read, count] : one.counted) {
             const std::vector<rational> points = points_of(read->says);
@@ -103,7 +103,7 @@ void vote_log_ballots::add_up() {
                 if (points[i] == 0) continue;
                 const rational sum = points[i] * count;
                 totals_[i] += sum * one.weight;
-                if (!one.shown_weight) subtotal_[i] += sum * one.weight;
+                if (!one.shown_weight) adjustment_[i] += sum * (has_subtotal() ? one.weight : rational(one.weight - 1));
             }
         }
     for (const auto& [column, count] : hands_) totals_[column] += count;
@@ -194,8 +194,8 @@ void vote_log_ballots::each_row(const std::function<void(const vote_log_row&)>& 
         for (const auto& [column, count] : hands_) raised[column] = count;
         visit({.is = vote_log_row::kind::hands, .weight = 1.0, .values = raised, .counted = raised});
     }
-    if (has_subtotal()) {
-        const vote_log_figures added = as_log_figures(subtotal_);
+    if (withholds_weights_ && !totals_.empty()) {
+        const vote_log_figures added = as_log_figures(adjustment_);
         visit({.is = vote_log_row::kind::adjustment, .values = added, .counted = added});
     }
 }

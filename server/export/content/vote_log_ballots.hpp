@@ -20,7 +20,7 @@ public:
 
     bool has_text() const;
     bool withholds_weights() const { return withholds_weights_; }
-    bool has_subtotal() const { return withholds_weights_ && !totals_.empty(); }
+    bool has_subtotal() const { return withholds_weights_ && !totals_.empty() && vote_.ballots != secrecy::named; }
     vote_log_figures totals() const;
     void each_row(const std::function<void(const vote_log_row&)>& visit) const;
 
@@ -58,7 +58,7 @@ private:
     std::map<std::string_view, group> groups_;
     std::vector<ballot> ballots_;
     std::map<std::size_t, std::uint32_t> hands_;  // by column
-    std::vector<rational> totals_, subtotal_;
+    std::vector<rational> totals_, adjustment_;
     bool withholds_weights_ = false;
 };
 

@@ -53,7 +53,8 @@ private:
         using enum vote_log_row::kind;
         if (row == hands) return in_(words::channel_hands, rational(vote_.by_channel.hands));
         if (row == spoiled) return std::string(in_(words::vote_log_spoiled));
-        if (row == adjustment) return std::string(in_(words::vote_log_subtotal));
+        if (row == adjustment)
+            return std::string(in_(has_labels() ? words::vote_log_weighting : words::vote_log_subtotal));
         return std::string(in_(row == abstention ? words::vote_log_abstention : words::vote_log_invalid));
     }
 
