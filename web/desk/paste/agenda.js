@@ -42,7 +42,7 @@ import { readList } from './list/read_list.js';
 
 /** In the order in which they are tried. */
 const SEPARATORS = [/\n/u, /[;؛|]/u, /\s\/\s/u, /[,،]\s/u];
-const RANGE = /(?<![\d.])([01])\s*(?:\([^()]*\)|=[^\d]*?)?\s*(?:[-–—,،]|to|[àa]|al|إلى|الى)\s*(10|[3-9])(?!\d)/u;
+const RANGE = /(?:^|[^\d.])([01])\s*(?:\([^()]*\)|=[^\d]*?)?\s*(?:[-–—,،]|to|[àa]|al|إلى|الى)\s*(10|[3-9])(?!\d)/u;
 
 /** A table that only lays out text. An empty cell beside a label is room for an answer. @param {string[][]} rows @returns {Line[]} */
 const linesOfLayout = (rows) =>

@@ -69,13 +69,7 @@ const cellText = (cell) =>
 function rowOf(raw) {
   const line = trimmed(raw);
   if (/^\|.*\|$/u.test(line))
-    return {
-      cells: line
-        .slice(1, -1)
-        .split(/(?<!\\)\|/u)
-        .map(cellText),
-      weight: 2,
-    };
+    return { cells: [...line.slice(1).matchAll(/((?:\\\||[^|])*)\|/gu)].map(([, cell]) => cellText(cell)), weight: 2 };
   if (!raw.includes('\t')) return { cells: [], weight: 0 };
   const cells = raw.split('\t').map(cellText),
     [first = '', ...others] = cells.filter(isFilled),

@@ -24,15 +24,16 @@ import { trimmed } from './cells.js';
  */
 
 const BLANK = /\s*(?:(?:\\?_){3,}|\.{4,}|…{2,}|ـ{6,}|(?:\. ){4,})[_.…\\/ ـ]*/gu;
-const PLACEHOLDER = /(?:^|(?<=[:?؟])\s*)\[([^[\]]{2,80})\]$/u;
+const PLACEHOLDER = /(?:^|[:?؟])(\s*\[([^[\]]{2,80})\])$/u;
 
 /** Without Markdown's emphasis, links and escapes. @param {string} text */
 export const withoutMarkup = (text) =>
   trimmed(
     text
-      .replace(/\*\*|`|(?<!_)__(?=\p{L})|(?<=[\p{L}?؟:.])__(?!_)/gu, '')
+      .replace(/(^|[^_])__(?=\p{L})|([\p{L}?؟:.])__(?!_)/gu, '$1$2')
+      .replace(/\*\*|`/gu, '')
       .replace(/!?\[([^[\]]*)\]\((?:https?:|#|\.?\/)[^()]*\)/gu, '$1')
-      .replace(/(?<=^|\s)([*_])(?=[\p{L}(])([^*_]+)\1(?=$|[\s.,:])/gu, '$2')
+      .replace(/(^|\s)([*_])(?=[\p{L}(])([^*_]+)\2(?=$|[\s.,:])/gu, '$1$3')
       .replace(/\\(?=[.*|#()[\]-])/gu, '')
       .replace(/&nbsp;/gu, ' '),
   );
@@ -55,14 +56,15 @@ function splitAtBoxes(text) {
 
 /** "(a) Radio (b) Friends" @param {string} text */
 function splitAtLetters(text) {
-  const marks = [...text.matchAll(/(?<=^|[\s?؟:,])[([]?([\p{L}\p{Nd}])ـ?\s?(?:[)\]]|[.-](?=\s|\p{Script=Arabic}))/gu)];
-  const signOf = (/** @type {RegExpMatchArray} */ mark) => sameForm(westernDigits(mark[1]));
+  const marks = [...text.matchAll(/(^|[\s?؟:,])[([]?([\p{L}\p{Nd}])ـ?\s?(?:[)\]]|[.-](?=\s|\p{Script=Arabic}))/gu)];
+  const signOf = (/** @type {RegExpMatchArray} */ mark) => sameForm(westernDigits(mark[2]));
+  const startOf = (/** @type {RegExpExecArray | undefined} */ mark) => mark && mark.index + mark[1].length;
   for (const sequence of SEQUENCES) {
     let next = 0;
     const found = marks.filter((mark) => signOf(mark) === sequence[next] && ++next);
     if (found.length < 2) continue;
-    const options = found.map((mark, at) => tidyOption(text.slice(mark.index + mark[0].length, found[at + 1]?.index)));
-    if (options.every(Boolean)) return { head: text.slice(0, found[0].index), box: '', options };
+    const options = found.map((mark, at) => tidyOption(text.slice(mark.index + mark[0].length, startOf(found[at + 1]))));
+    if (options.every(Boolean)) return { head: text.slice(0, startOf(found[0])), box: '', options };
   }
   return null;
 }
@@ -99,7 +101,7 @@ export function readLine(raw, gap) {
   const named = style === 'label' || style.length === 1 ? markOf(rest) : { style: '', rest },
     inner = (style === 'label' || named.style === 'label') && named.rest !== '' ? named.rest : rest,
     split = is_list ? { ...as_options, head: '' } : time ? null : splitOptions(inner);
-  const [placeholder = '', hint = ''] = PLACEHOLDER.exec(inner) ?? [],
+  const [, placeholder = '', hint = ''] = PLACEHOLDER.exec(inner) ?? [],
     head = split ? split.head : inner.slice(0, inner.length - placeholder.length),
     text = trimmed(head.replace(BLANK, ' ').replace(/\s+/gu, ' ').replace(/\s\*$/u, ''));
   const [, , ending] = /^(.*?)\s*((?:☐|□|\[\s*\]|\(\s*\))?)$/u.exec(text) ?? [],

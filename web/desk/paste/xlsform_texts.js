@@ -39,7 +39,7 @@ function languageNamed(name, languages) {
   const code = (/\(\s*([\w-]+)\s*\)/u.exec(name)?.[1] ?? name).toLowerCase().replace('_', '-'),
     baseOf = (/** @type {string} */ tag) => tag.split('-')[0],
     // In Arabic, a language's name may lack its article and its feminine ending.
-    formOf = (text = '') => plainForm(text).replace(/(?<= )\u0627\u0644|\u0647(?= )/gu, ''),
+    formOf = (text = '') => plainForm(text).replace(/( )\u0627\u0644|\u0647(?= )/gu, '$1'),
     namesOf = (/** @type {string} */ lang) =>
       [...LANGS, ...languages].map((reader) => new Intl.DisplayNames([reader], { type: 'language' }).of(baseOf(lang)));
   return (

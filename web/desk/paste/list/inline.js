@@ -4,7 +4,7 @@ import { westernDigits } from '../../../shared/numbers.js';
 
 /** @typedef {import('./line.js').Line} Line */
 
-const MARK = /(?<=^|\s)(?:\(?(\p{Nd}{1,2})[.)-]|•)\s(?=\p{L})/gu;
+const MARK = /(^|\s)(?:\(?(\p{Nd}{1,2})[.)-]|•)\s(?=\p{L})/gu;
 const OPTIONS_MIN = 3;
 
 /** @param {Line[]} lines @returns {Line[]} the same lines, unless the last holds a list and at most a heading comes before it */
@@ -12,9 +12,9 @@ export function withInlineListSplit(lines) {
   if (lines.length === 0 || lines.length > 2) return lines;
   const [line] = lines.slice(-1),
     marks = [...line.text.matchAll(MARK)];
-  const counts = marks.every(([, number], at) => !number || Number(westernDigits(number)) === at + 1);
+  const counts = marks.every(([, , number], at) => !number || Number(westernDigits(number)) === at + 1);
   if (marks.length < OPTIONS_MIN || !counts) return lines;
-  const starts = [...new Set([0, ...marks.map(({ index }) => index)])];
+  const starts = [...new Set([0, ...marks.map((mark) => mark.index + mark[1].length)])];
   const parts = starts.map((start, at) => ({
     ...line,
     at: line.at + at,

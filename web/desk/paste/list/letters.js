@@ -13,15 +13,19 @@ const SEQUENCES = [
   ...sequencesOf('list_ordinals'),
 ];
 
-/** A sign follows the word, except after an Arabic adverb such as أولًا. */
+/** A word with a sign after it. */
 const WORD = at_start(
   `[([]?${SPACE}?(\\p{L}[\\p{L}\\p{M}]{0,15}?(?: عشر\\p{L}?\\p{M}?)?)` +
-    `(?:${SPACE}?[)\\]][.:\\-–—]?|\\u0640*${SPACE}?[.\\-–—:/,،\\u0640][-–]?(?=${SPACE}|\\p{Script=Arabic})|(?=\\t)|(?<=\\p{L}{3}\\p{M}?\\u0627\\p{M}?)(?= ))`,
+    `(?:${SPACE}?[)\\]][.:\\-–—]?|\\u0640*${SPACE}?[.\\-–—:/,،\\u0640][-–]?(?=${SPACE}|\\p{Script=Arabic})|(?=\\t))`,
+);
+/** An Arabic adverb, such as أولًا, needs no sign. */
+const ADVERB = at_start(
+  `[([]?${SPACE}?(\\p{L}[\\p{L}\\p{M}]{0,15} عشر\\u0627\\p{M}?|[\\p{L}\\p{M}]{0,12}\\p{L}{3}\\p{M}?\\u0627\\p{M}?)(?= )`,
 );
 
 /** @param {string} text @returns {{word: string, is_capital: boolean, length: number} | undefined} */
 export function letterAt(text) {
-  const [mark, letters] = WORD.exec(text) ?? [],
+  const [mark, letters] = WORD.exec(text) ?? ADVERB.exec(text) ?? [],
     word = mark && formOf(letters);
   if (!mark || !word || !SEQUENCES.some((sequence) => sequence.includes(word))) return undefined;
   return { word, is_capital: /^\p{Lu}/u.test(letters), length: mark.length };
