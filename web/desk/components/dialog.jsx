@@ -4,6 +4,7 @@ import { createContext, render } from 'preact';
 import { useContext, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { Buttons, IconButton } from './button.jsx';
 import { HostContext, useI18n } from './context.js';
+import { keyboardFocus, showModal } from './old_browsers.js';
 import { ErrorText } from './text.jsx';
 
 const CloseContext = createContext(() => {});
@@ -43,7 +44,7 @@ export function showDialog(host, content) {
   // Escape and the close button leave the focus where the browser returns it.
   root.addEventListener('close', remove, true);
   // The browser would also return the focus to a button that was clicked.
-  if (document.activeElement?.matches(':focus-visible') === false) blur();
+  if (!keyboardFocus()) blur();
   draw();
   return close;
 }
@@ -74,7 +75,7 @@ export function Dialog({ name, title, wide, actions = [], submit, footer, childr
     dialog = useRef(/** @type {HTMLDialogElement | null} */ (null));
   const [busy, setBusy] = useState(false);
   const [error, setError] = useState('');
-  useLayoutEffect(() => dialog.current?.showModal(), []);
+  useLayoutEffect(() => showModal(/** @type {HTMLDialogElement} */ (dialog.current)), []);
 
   /** @param {DialogAction} action */
   async function perform({ run, off }) {

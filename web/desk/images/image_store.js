@@ -2,6 +2,7 @@
 
 import { toBase64 } from '../../shared/bytes.js';
 import { imageUrl } from '../../shared/images.js';
+import { timeoutSignal } from '../components/old_browsers.js';
 import { ApiError, callApi } from '../start/admin_api.js';
 
 /** @typedef {import('../../shared/wire.js').Image} Image */
@@ -34,7 +35,7 @@ export function createImageStore(i18n, { code, key }, onChange = () => {}) {
 
   /** Rejects with an ApiError. @param {string} data an image in base64 @returns {Promise<string>} its hash */
   async function put(data) {
-    const timeout = AbortSignal.timeout(UPLOAD_WITHIN_MS);
+    const timeout = timeoutSignal(UPLOAD_WITHIN_MS);
     const answer = await callApi(i18n, key, `/workshops/${code}/images`, JSON.stringify({ data }), timeout);
     const { hash } = await answer.json();
     if (missing.get(hash)) onChange();

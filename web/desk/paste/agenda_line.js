@@ -63,7 +63,9 @@ function splitAtLetters(text) {
     let next = 0;
     const found = marks.filter((mark) => signOf(mark) === sequence[next] && ++next);
     if (found.length < 2) continue;
-    const options = found.map((mark, at) => tidyOption(text.slice(mark.index + mark[0].length, startOf(found[at + 1]))));
+    const options = found.map((mark, at) =>
+      tidyOption(text.slice(mark.index + mark[0].length, startOf(found[at + 1]))),
+    );
     if (options.every(Boolean)) return { head: text.slice(0, startOf(found[0])), box: '', options };
   }
   return null;

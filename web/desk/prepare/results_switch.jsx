@@ -3,6 +3,7 @@
 import { batchSizeOf } from '../../shared/batches.js';
 import { useDesk } from '../components/context.js';
 import { Checkbox } from '../components/fields.jsx';
+import { keyboardFocus } from '../components/old_browsers.js';
 import { definitionOf } from '../editor/item_definition.js';
 import { canBeLive, displayOf, hasWeightRisk, holdFields } from '../editor/result_display.js';
 import { isEditable } from '../state/ui.js';
@@ -47,7 +48,7 @@ export function ResultsSwitch({ item }) {
   /** @param {Definition} changes */
   function save(changes) {
     // After a click, Space must open the vote instead of changing the switch back.
-    /** @type {HTMLElement | null} */ (document.querySelector('.hold-switch :focus:not(:focus-visible)'))?.blur();
+    if (!keyboardFocus()) /** @type {HTMLElement | null} */ (document.querySelector('.hold-switch :focus'))?.blur();
     return perform(desk, [{ do: 'replace', item: item.id, what: definitionOf(item, changes) }]);
   }
   return <HoldSwitch vote={item} onChange={save} />;

@@ -1,5 +1,6 @@
 // The audience questions in all states. The socket's snapshot has only the approved ones, so the rest are fetched when it changes.
 
+import { timeoutSignal } from '../components/old_browsers.js';
 import { callApi } from '../start/admin_api.js';
 import { byVotes } from './question_step.js';
 
@@ -12,7 +13,7 @@ const FETCH_WITHIN_MS = 20_000;
 
 /** All of them, by id. @param {I18n} i18n @param {{code: string, key: string}} workshop */
 export async function fetchQuestions(i18n, { code, key }) {
-  const timeout = AbortSignal.timeout(FETCH_WITHIN_MS);
+  const timeout = timeoutSignal(FETCH_WITHIN_MS);
   /** @type {Question[]} */
   const all = [];
   for (;;) {

@@ -4,6 +4,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { Button, Segmented } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { Checkbox } from '../components/fields.jsx';
+import { keyboardFocus } from '../components/old_browsers.js';
 import { ErrorText } from '../components/text.jsx';
 import { heldOrder, rankedIds } from './question_list.js';
 
@@ -52,7 +53,7 @@ function Moderation() {
   const is_held =
       matchMedia('(pointer: coarse)').matches ||
       list.current?.matches(':hover') ||
-      list.current?.querySelector(':focus-visible'),
+      list.current?.contains(keyboardFocus()),
     ranked = rankedIds(questions, filter),
     by_id = new Map(questions.map((one) => [one.question, one]));
   order.current = is_held ? heldOrder(order.current, ranked) : ranked;

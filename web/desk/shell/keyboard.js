@@ -1,5 +1,6 @@
 // The keys and the clicker, which control the presentation.
 
+import { keyboardFocus } from '../components/old_browsers.js';
 import { primary } from '../present/actions.js';
 import { commandOf, steady } from '../state/keys.js';
 import { currentItem, isArmed } from '../state/ui.js';
@@ -31,7 +32,7 @@ export function listenToKeys(desk) {
       direction: desk.i18n.dir === 'rtl' ? 'rtl' : 'ltr',
       singles: desk.ui.singles,
       typing: !leaves && isTyping(target),
-      pressing: target.matches(':is(button, a, summary, input, [role="button"]):focus-visible'),
+      pressing: target === keyboardFocus() && target.matches('button, a, summary, input, [role="button"]'),
     });
     if (command === null) return;
     event.preventDefault();

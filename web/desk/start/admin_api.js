@@ -6,6 +6,7 @@ import { nearby } from '../../shared/page_keys.js';
 import { callWalls } from '../../shared/remote.js';
 import { saveFile } from '../../shared/save_file.js';
 import { fetchWith, linkPrefix, unveiled } from '../../shared/shown_key.js';
+import { timeoutSignal } from '../components/old_browsers.js';
 
 /** @typedef {'template' | 'repeat' | 'same-group' | 'another-group'} CopyAs see docs/agenda-format.md */
 /** @typedef {{workspace?: string, planned?: string, beside?: string}} Placement of a new workshop; `beside`: in the workspace of that one */
@@ -100,15 +101,14 @@ export function createAdminApi(i18n, admin_key) {
   /** @param {string} key @param {string} path under /api/workshops @param {Body} [body] */
   const request = (key, path, body) => call(key, `/workshops${path}`, body);
   /** @param {string} path @returns {Promise<any>} */
-  const readStatus = async (path) =>
-    (await call(admin_key, path, undefined, AbortSignal.timeout(STATUS_WITHIN_MS))).json();
+  const readStatus = async (path) => (await call(admin_key, path, undefined, timeoutSignal(STATUS_WITHIN_MS))).json();
   /** @param {string} path under /api @param {Body} [body] @returns {Promise<any>} */
   const read = async (path, body) => unveiled(admin_key, await (await call(admin_key, path, body)).json());
   /** @param {string} path under /api @param {object} body */
   const post = (path, body) => read(path, JSON.stringify(body));
   /** @param {string} path under /api/workshops @param {string} [body] @returns {Promise<any>} */
   const callPlan = async (path, body) =>
-    (await call(admin_key, `/workshops${path}`, body, AbortSignal.timeout(PLAN_WITHIN_MS))).json();
+    (await call(admin_key, `/workshops${path}`, body, timeoutSignal(PLAN_WITHIN_MS))).json();
   /** @param {Access} workshop @param {string} path @param {string} [body] */
   const asFacilitator = ({ code, keys }, path, body) => request(keys.facilitator, `/${code}/${path}`, body);
 

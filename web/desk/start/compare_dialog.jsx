@@ -4,6 +4,7 @@ import { useState } from 'preact/hooks';
 import { inDigits } from '../../shared/numbers.js';
 import { ConfirmDialog, showDialog } from '../components/dialog.jsx';
 import { Checkbox } from '../components/fields.jsx';
+import { timeoutSignal } from '../components/old_browsers.js';
 import { Note, UserText } from '../components/text.jsx';
 
 export const COMPARED = { least: 2, most: 10 };
@@ -11,7 +12,7 @@ const READY_WITHIN_MS = 60_000;
 
 /** @param {Window} page @returns {Promise<{has_library: boolean} | null>} null unless it asks for the logs in time */
 function whenReady(page) {
-  const signal = AbortSignal.timeout(READY_WITHIN_MS);
+  const signal = timeoutSignal(READY_WITHIN_MS);
   return new Promise((resolve) => {
     /** @param {MessageEvent} event */
     function hear({ source, origin, data }) {
