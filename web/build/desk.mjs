@@ -103,9 +103,9 @@ export async function deskBundles(web, known) {
     if (!existsSync(path)) continue;
     // The phone's preview brings its style sheet as text, for a frame of its own.
     const sheet = entry.replace(/\.jsx?$/, '.css');
-    const style = name === 'phone' ? await bundle(web, `@import './desk/${sheet}';`, 'css', sheet) : undefined;
+    const style = name === 'phone' ? await bundle(web, `@import './desk/${sheet}';`, 'css', 'on_demand') : undefined;
     const code = `export * from './desk/${entry}';${style ? `export const css = ${JSON.stringify(style.text)};` : ''}`;
-    const built = await bundle(web, code, 'js', `desk/${entry}`, [plugin, pageWords(), zipWithoutWorkers]);
+    const built = await bundle(web, code, 'js', 'on_demand', [plugin, pageWords(), zipWithoutWorkers]);
     const plain = Buffer.from(withHashedNames(built.text, hashedNames));
     const hashed = `m/desk-${name}-${shortHash([plain])}.js`;
     const scriptHash = name.endsWith('-worker') ? WORKER_SCRIPTS : '';

@@ -8,6 +8,8 @@ import { dirname, join, relative, resolve } from 'node:path';
 
 import * as esbuild from 'esbuild';
 
+import { BROWSERS, lowerStyle, targetOf } from './browsers.mjs';
+import { HIDE_WHILE_LOADING, MESSAGE_STYLE, REMOVE_MESSAGE, messageFor } from './start_failure.mjs';
 import { pageWords } from './words.mjs';
 
 const stylesheetTag = /<link\b[^>]*\brel="?stylesheet"?[^>]*>/g;
@@ -26,10 +28,9 @@ function importsOf(web, files, keyword) {
 
 /**
  * Bundles what a few lines name into one text of one kind.
- * @param {string} web @param {string} contents @param {"css"|"js"} loader @param {string} page goes into messages @param {esbuild.Plugin[]} [plugins]
+ * @param {string} web @param {string} contents @param {"css"|"js"} loader @param {string} page a key of BROWSERS @param {esbuild.Plugin[]} [plugins]
  */
 export async function bundle(web, contents, loader, page, plugins = [], format = 'esm') {
-  // The policy of older phones' browsers knows nothing newer than ES2020, and neither do the pages.
   const built = await esbuild
     .build({
       absWorkingDir: web,
@@ -40,7 +41,9 @@ export async function bundle(web, contents, loader, page, plugins = [], format =
       outdir: 'out',
       metafile: true,
       format,
-      target: 'es2020',
+      target: targetOf(BROWSERS[page]),
+      // Lowering `?.` would add a kilobyte to the phone's page, for a fault of Chrome before 91 that the test of browsers rules out.
+      supported: { 'optional-chain': true },
       jsx: 'automatic',
       jsxImportSource: 'preact',
       charset: 'utf8',
@@ -51,12 +54,13 @@ export async function bundle(web, contents, loader, page, plugins = [], format =
     })
     .catch((error) => {
       const lines = (error.errors ?? []).map((e) => `${e.location?.file}:${e.location?.line}: ${e.text}`);
-      throw new Error(`web/${page} does not bundle\n${lines.join('\n') || error.message}`);
+      throw new Error(`${page} does not bundle\n${lines.join('\n') || error.message}`);
     });
   // A style sheet imported by a module would come out as a second file, and be lost.
-  if (built.outputFiles.length !== 1) throw new Error(`web/${page}: its ${loader} makes more than one file`);
+  if (built.outputFiles.length !== 1) throw new Error(`${page}: its ${loader} makes more than one file`);
+  const text = built.outputFiles[0].text.trim();
   return {
-    text: built.outputFiles[0].text.trim(),
+    text: loader === 'css' ? lowerStyle(text) : text,
     sources: Object.keys(built.metafile.inputs)
       .map((path) => resolve(web, path))
       .filter((path) => existsSync(path)),
@@ -65,15 +69,15 @@ export async function bundle(web, contents, loader, page, plugins = [], format =
 
 /**
  * An import of `#worker/FILE` gives the bundle of that file under web/ as a string, from which the page starts a worker.
- * @param {string} web @param {string[]} sources gets the files of each such bundle @returns {esbuild.Plugin}
+ * @param {string} web @param {string} page @param {string[]} sources gets the files of each such bundle @returns {esbuild.Plugin}
  */
-const workerScripts = (web, sources) => ({
+const workerScripts = (web, page, sources) => ({
   name: 'worker',
   setup(build) {
     build.onResolve({ filter: /^#worker\// }, ({ path }) => ({ path: path.slice(8), namespace: 'worker' }));
     build.onLoad({ filter: /.*/, namespace: 'worker' }, async ({ path }) => {
       // A page that is opened from a file cannot start a module worker.
-      const built = await bundle(web, `import './${path}';`, 'js', path, [], 'iife');
+      const built = await bundle(web, `import './${path}';`, 'js', page, [], 'iife');
       sources.push(...built.sources);
       return { contents: `export const script = ${JSON.stringify(built.text)};`, loader: 'js' };
     });
@@ -136,7 +140,7 @@ export async function bundlePage(web, page, hashedNames, dress = (html) => html,
       web,
       links.map((tag) => local(attribute(tag, 'href'))),
       '@import',
-    ),
+    ) + MESSAGE_STYLE,
     'css',
     page,
   );
@@ -148,23 +152,26 @@ export async function bundlePage(web, page, hashedNames, dress = (html) => html,
       web,
       scripts.map((tag) => local(attribute(tag, 'src'))),
       'import',
-    ),
+    ) + REMOVE_MESSAGE,
     'js',
     page,
-    [...plugins, pageWords(), workerScripts(web, workerSources)],
+    [...plugins, pageWords(), workerScripts(web, page, workerSources)],
   );
   const style = withHashedNames(css.text, hashedNames);
   const code = withHashedNames(js.text, hashedNames);
-  const markup = markupOf(source, page);
+  const markup = markupOf(source, page).replace('<body>', `<body>\n${messageFor(BROWSERS[page])}`);
   let html = withHashedNames(dress(withIcon(markup, web)), hashedNames)
     .replace(links[0], () => `<style>${inside(style, page)}</style>`)
-    .replace(scripts[0], () => `<script type="module">${inside(code, page)}</script>`);
+    .replace(
+      scripts[0],
+      () => `<script>${HIDE_WHILE_LOADING}</script>\n<script type="module">${inside(code, page)}</script>`,
+    );
   for (const link of links.slice(1)) html = html.replace(`${link}\n`, '');
 
   return {
     html,
     // The server puts this after `script-src` in the page's policy.
-    scriptHash: `${hashOf(code)}${workerSources.length > 0 ? '; worker-src blob:; child-src blob:' : ''}`,
+    scriptHash: `${hashOf(HIDE_WHILE_LOADING)} ${hashOf(code)}${workerSources.length > 0 ? '; worker-src blob:; child-src blob:' : ''}`,
     styleHash: hashOf(style),
     sources: [index, join(web, 'shared/icon.svg'), ...css.sources, ...js.sources, ...workerSources],
   };

@@ -1,10 +1,11 @@
 // The first lines of the page, in a form that any browser reads. One that is too old for the rest goes to the plain form at once; all
-// others open the socket while the page is still coming.
+// others open the socket while the page is still coming. The test admits exactly the versions in build/browsers.mjs.
 /* eslint-disable no-var */
 
 var page = /** @type {any} */ (self);
 page.parts = {};
-if (!page.BigInt || !document.replaceChildren) location.replace('/plain' + location.pathname + location.search);
+if (!page.BigInt || !CSS.supports('selector(:not(a,b))'))
+  location.replace('/plain' + location.pathname + location.search);
 else if (/^.\d{6}$/.test(location.pathname)) {
   var query = (location.protocol === 'http:' ? '?number&' : '?') + location.search.slice(1);
   page.begun = new WebSocket('ws' + location.origin.slice(4) + '/ws' + location.pathname + query, 'sawt.1');
