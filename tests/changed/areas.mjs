@@ -21,7 +21,7 @@ export const SUBJECTS = {
     'every_voice main_job meaning plan plan_mode printed_result secrecy sharing take_home take_home_verdicts verdicts',
   plain: 'plain plain_layout',
   connections: 'answers beyond_the_room door join_address keys killed links networks',
-  every_page: 'keys letters look notices pages whole_workshop',
+  every_page: 'keys letters look notices old_browsers pages whole_workshop',
   harness: 'harness',
 };
 

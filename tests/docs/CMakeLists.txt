@@ -4,7 +4,8 @@ if(SAWT_SANITIZE MATCHES thread)
 endif()
 
 find_program(NODE node REQUIRED)
-foreach(name catalogues links coverage examples guides help question_types schema)
+foreach(name browsers catalogues links coverage examples guides help question_types schema)
   add_test(NAME docs_${name} COMMAND ${NODE} --test --test-reporter=spec ${CMAKE_CURRENT_SOURCE_DIR}/${name}.test.mjs)
   set_tests_properties(docs_${name} PROPERTIES ENVIRONMENT SAWT_PROGRAM=$<TARGET_FILE:sawt> TIMEOUT 120)
 endforeach()
+set_tests_properties(docs_browsers PROPERTIES TIMEOUT 600)  # it parses four megabytes of scripts
