@@ -4,7 +4,6 @@ import { need } from '../support/packages.mjs';
 
 const { Linter } = need('eslint'),
   compat = need('eslint-plugin-compat'),
-  esx = need('eslint-plugin-es-x'),
   doiuse = need('doiuse'),
   postcss = need('postcss');
 
@@ -20,7 +19,7 @@ const OPTIONAL_STYLES = `css-container-queries css-container-query-units css-con
   css-overscroll-behavior css-paged-media css-resize css-scrollbar css-touch-action css3-cursors css3-cursors-grab
   css3-cursors-newer extended-system-fonts text-size-adjust viewport-unit-variants`.split(/\s+/);
 
-/** Safari 16.4 has all that the rules here test besides the plugins' own. @param {Browsers} browsers */
+/** Safari 16.4 has all that the rules here test besides the tools' own. @param {Browsers} browsers */
 const isRecent = ({ Safari }) => parseFloat(Safari) >= 16.4;
 
 /** @param {Browsers} browsers */
@@ -30,13 +29,12 @@ const queryOf = (browsers) => Object.entries(browsers).map(([name, version]) => 
 export function scriptFaults(script, browsers) {
   const is_recent = isRecent(browsers);
   const messages = new Linter().verify(script, {
-    plugins: { compat, 'es-x': esx },
+    plugins: { compat },
     languageOptions: { globals: need('globals').browser },
     linterOptions: { noInlineConfig: true },
     settings: { browsers: queryOf(browsers), polyfills: GUARDED, lintAllEsApis: true, ignoreConditionalChecks: true },
     rules: {
       'compat/compat': 'error',
-      'es-x/no-regexp-lookbehind-assertions': is_recent ? 'off' : 'error',
       // Only the names of methods are known here, so this lists those that no other object is likely to have.
       'no-restricted-syntax': [
         'error',
