@@ -142,5 +142,15 @@ inEachEngine('the board', (place) => {
     await goesOn({ status: 'open' });
     assert.equal((await optionsOn(desk)).length, 10);
     await seesText(await Records.open(context, running), '.written-head', TITLE);
+
+    await helper.click('[data-topic]:nth-child(2) [data-act="open-topic"]');
+    await helper.click('dialog[open] [data-act="sort-cover"]');
+    await seesText(helper, 'body', 'until the facilitator confirms');
+    await seesText(desk, '[data-hide-request]', agenda.items[1].title);
+    await looksAt(helper, 'hide-asked');
+    await looksAt(desk, 'hide-request');
+    assert.equal(await phone.page.eval(() => document.body.textContent.includes('[…')), false);
+    await desk.click('[data-act="confirm-hiding"]');
+    await seesText(phone, 'body', '[…');
   });
 });

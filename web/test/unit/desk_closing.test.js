@@ -34,6 +34,7 @@ test('a secret poll cannot be reopened, so it asks if a vote is missing or its r
   assert.equal(asks(secret, { voted: 6 }), true);
   assert.equal(asks(secret, { voted: 4, complete: true }), true);
   assert.equal(asks(secret, { voted: 7, complete: true }), false);
+  assert.equal(asks(secret, { voted: 7, complete: true, exposed_phones: 1 }), true);
 });
 
 test('the next step moves past a live poll, unless closing has more to show', () => {

@@ -34,6 +34,7 @@ test('a secret vote warns before the facilitator or a timer closes it with too f
   assert.equal(kindOf({ ...open, ends: 9, then: 'close' }, few), 'secret_timer');
   assert.equal(kindOf({ ...open, ends: 9, then: 'warn' }, few), undefined);
   assert.equal(kindOf(open, { tally: { ballots: 5 } }, true), undefined);
+  assert.equal(kindOf(open, { tally: { ballots: 7, attendance: { exposed_phones: 1 } } }), 'secret_papers');
 });
 
 test('a withheld vote is offered again, also from the vote that waits for it, until it has been repeated', () => {
