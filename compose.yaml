@@ -1,8 +1,8 @@
 # `docker compose up` serves the sample workshop and prints its link. For a public server, use server/service/compose.yaml.
+# After the sources change, run `docker compose up --build`. A policy that always builds would need the internet at every start.
 services:
   sawt:
     build: .
-    pull_policy: build # otherwise Compose keeps serving the old image after the sources change
     command: [serve, --sample]
     environment:
       # The address in links and QR codes. For phones, enter this computer's network address here or on the start page.
