@@ -4,12 +4,14 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { agendaOf, poll } from '../support/agenda.mjs';
-import { assistantKey } from '../support/assistant.mjs';
+import { assistantKey, assistantLink } from '../support/assistant.mjs';
 import { connect } from '../support/client.mjs';
+import { call } from '../support/http.mjs';
 import { lastRound } from '../support/piles.mjs';
 import { settle, violationsWherePossible } from './room/axe.mjs';
 import { Desk, Phone, Records } from './room/people.mjs';
 import { few } from './room/sampling.mjs';
+import { onlyInChromium } from './room/skipped_checks.mjs';
 import { facilitator, inEachEngine, server } from './room/suite.mjs';
 
 const options = Array.from({ length: 15 }, (_, at) => ({ id: `o${at + 1}`, text: `Option <b>${at + 1}` }));
@@ -101,6 +103,48 @@ inEachEngine(
       await sees(desk, '[data-pile="added"]');
       await remote.act('close', { item: 'secret' });
       assert.deepEqual((await lastRound(running, 'secret')).result.scores, { a: 3, b: 2 });
+    });
+
+    test('that an assistant typed are erased with the link, on an open page and on one that returns', async (t) => {
+      const running = await server(t, agenda),
+        assistant = new Desk(await (await place.context(t)).page()),
+        hasDrafts = () => assistant.page.eval(() => Object.keys(localStorage).some((key) => key.includes('.piles.')));
+      const remote = await facilitator(t, running);
+      await remote.act('paper', { item: 'secret', mode: 'only' });
+      await remote.act('open', { item: 'secret' });
+      for (const is_away of [false, true]) {
+        const { id, key } = await assistantLink(running),
+          url = running.address('desk', { key }).replace('#', '?view=assistant#'),
+          leave = () => assistant.page.open(running.address('phone'));
+        await leave();
+        await assistant.page.open(url);
+        if (is_away) await presses(assistant, 'new-pile');
+        await sees(assistant, '[data-field="pile-count"]');
+        await types(assistant, '5\n1\n2\n');
+        await sees(assistant, '[data-paper="3"]');
+        if (is_away) await leave();
+        assert.equal(await hasDrafts(), true);
+        await call(running, 'assistant-link/revoke', { id });
+        if (is_away) await assistant.page.open(url);
+        await sees(assistant, 'main.ended');
+        assert.equal(await hasDrafts(), false);
+      }
+    });
+
+    test('with 36 options and seven groups fit one page of Letter and of A4', async (t) => {
+      const many = Array.from({ length: 36 }, (_, at) => ({ id: `o${at}`, text: `Option ${at + 1}` })),
+        groups = [...'abcdefg'].map((id) => ({ id, name: `Sample stakeholders ${id}` })),
+        running = await server(t, agendaOf([poll('long', { method: 'approval', options: many })], { groups })),
+        desk = await Desk.open(await place.context(t), running);
+      await desk.page.eval(() => void (window.print = () => {}));
+      await presses(desk, 'mode-prepare', 'checklist', 'print-spare-ballots', 'print');
+      await sees(desk, '.printout');
+      if (!onlyInChromium(desk.page, 'printing to PDF')) return;
+      const sheets = await desk.page.eval(() => document.querySelectorAll('.printout > div').length);
+      for (const format of ['Letter', 'A4']) {
+        const pdf = await desk.page.raw.pdf({ format });
+        assert.equal(pdf.toString('latin1').match(/\/Type\s*\/Page\b/g).length, sheets, format);
+      }
     });
 
     test('are printed two to a page, with a box for each point, and without groups in a secret vote', async (t) => {

@@ -6,7 +6,7 @@ import { createStore } from '../../shared/store.js';
 import { nameTab } from '../../shared/tab.js';
 import { WELCOME } from '../../shared/wire.js';
 import { HostContext } from '../components/context.js';
-import { eraseDraftsAtClose } from '../paper/drafts.js';
+import { eraseDraftsAtClose, eraseDraftsWithLink } from '../paper/drafts.js';
 import { createQuestionList } from '../questions/question_list.js';
 import { createNotices } from '../shell/notices.jsx';
 import { whenNothingIsPressed } from '../shell/pressed.js';
@@ -32,7 +32,10 @@ export function openAssistantPage({ root, code, key, i18n }) {
       teamwork.receive(message);
       acts.receive(message);
     },
-    onState: (link) => desk.change({ link }),
+    onState(link) {
+      eraseDraftsWithLink(desk, link);
+      desk.change({ link });
+    },
   });
   const acts = createActs({ send: socket.send, now: () => Date.now(), onChange: store.schedule }),
     teamwork = createTeamwork(socket.send, () => store.state);

@@ -1,4 +1,5 @@
-// The piles that were typed in this browser. They survive a reload, and are erased when their round closes.
+// The piles that were typed in this browser. They survive a reload, and are erased when their round closes
+// or the assistant's link ends.
 
 import { openStorage } from '../../shared/storage.js';
 
@@ -29,6 +30,14 @@ const keep = (desk, drafts) =>
 /** @param {Desk} desk @param {string} pile @param {Draft} [draft] takes that pile's place; without it, the pile is erased */
 export const replaceDraft = (desk, pile, draft) =>
   keep(desk, [...draftsOf(desk).filter((one) => one.pile !== pile), ...(draft ? [draft] : [])]);
+
+/** After these, the page can never learn of the close. */
+const LINK_ENDED = ['wrong-key', 'key-changed', 'unknown-workshop'];
+
+/** Call it when the state of an assistant's connection changes. @param {Desk} desk @param {import('../../shared/socket.js').State} link */
+export function eraseDraftsWithLink(desk, { phase, reason = '' }) {
+  if (phase === 'ended' && LINK_ENDED.includes(reason)) keep(desk, []);
+}
 
 /** Call it once for each page. @param {Desk} desk */
 export function eraseDraftsAtClose(desk) {

@@ -99,9 +99,10 @@ function Ballot({ sheet: { id, title, note, rule, options, boxes, groups }, head
   );
 }
 
-/** @param {Children} ballot */
-function fitsHalfPage(ballot) {
-  const probe = document.body.appendChild(Object.assign(document.createElement('div'), { className: 'ballot-probe' }));
+/** @param {Children} ballot @param {'half' | 'page'} space */
+function fitsIn(ballot, space) {
+  const className = `ballot-probe ballot-probe-${space}`,
+    probe = document.body.appendChild(Object.assign(document.createElement('div'), { className }));
   render(ballot, probe);
   const fits = probe.scrollHeight <= probe.clientHeight;
   render(null, probe);
@@ -126,9 +127,10 @@ export async function printBallots(desk, votes, { lang, rows, spares, boxes, wit
   await loadPrintFonts();
   const pages = [...votes.map((item) => sheetOf(desk.state, item, wording)), ...spare_sheets].map((sheet) => {
     const ballot = () => <Ballot sheet={sheet} heading={heading} rows={rows} wording={wording} />,
-      is_half = fitsHalfPage(ballot());
+      is_half = fitsIn(ballot(), 'half'),
+      page = is_half || fitsIn(ballot(), 'page') ? 'ballot-page' : 'ballot-page ballot-dense';
     return (
-      <div key={sheet.id} class={is_half ? 'ballot-pair' : 'ballot-page'} dir="ltr">
+      <div key={sheet.id} class={is_half ? 'ballot-pair' : page} dir="ltr">
         {ballot()}
         {is_half && ballot()}
       </div>
