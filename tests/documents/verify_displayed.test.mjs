@@ -144,6 +144,13 @@ for (const meeting of meetings)
 
     const book = replay(await log.text()),
       votes = page.welcome.workshop.items.filter(({ kind }) => kind === 'vote');
+    for (const vote of votes.filter(({ status }) => status === 'closed')) {
+      const [own, welcome] = narrowed(book, page.welcome, vote),
+        at = vote.rounds.length - 1,
+        path = ['workshop', 'items', 0, 'rounds', at, 'paper'],
+        lie = withChange(welcome, path, vote.rounds[at].paper === 'only' ? undefined : 'only');
+      assert.ok(verifiedView(own, listed, lie) === null, `${vote.id} passes with a false paper mode`);
+    }
     const offline = await examine(log, { key: '', checkpoint: '' }, null, { progress() {} }),
       labelsOf = ({ revealed, stands, rounds }) => [revealed, stands, rounds.map(({ notices = [] }) => notices.length)];
     assert.deepEqual(offline.workshop.items.map(labelsOf), votes.map(labelsOf), 'the offline page without its library');

@@ -33,7 +33,7 @@ export const NOT_DISPLAYED = {
   // For the ballot and the plan.
   option: names('detail answers objective image from'),
   // For the console's controls.
-  record: names('seen reopened edited hands paper piles voted_on flip_chart opened limits official totals public'),
+  record: names('seen reopened edited hands piles voted_on flip_chart opened limits official totals public'),
   // The message's envelope, progress while a vote is open, and the round that the projector compares.
   tally: names('type item entry whole since needs compare'),
 };
@@ -88,8 +88,9 @@ function roundDifferences(round, listed, { record, tally }) {
   const stacks = round.is_sorted ? record.stacks : round.topics.map(({ terms }) => terms);
   return [
     ...differencesOf(
-      { ...without(listed, [...in_tally, ...NOT_DISPLAYED.record]), stacks },
-      without(record, NOT_DISPLAYED.record),
+      { ...without(listed, [...in_tally, ...NOT_DISPLAYED.record]), stacks, paper: round.paper === 'only' },
+      // The page shows only whether the whole round was on paper.
+      { ...without(record, NOT_DISPLAYED.record), paper: record.paper === 'only' },
     ),
     // A long result says that it is no longer short once the rest has been fetched.
     ...differencesOf({ ...of_tally, short: false }, without({ short: false, ...tally }, NOT_DISPLAYED.tally)),
