@@ -57,7 +57,10 @@ std::optional<std::string> read_join_url(std::string_view typed, std::string_vie
         const int port = std::stoi(std::string(parsed->port()));  // read_origin allows one to five digits
         return port >= 1 && port <= 65535 ? origin : std::nullopt;
     }
-    if (!has_scheme && defaults->has_port()) *origin += ":" + std::string(defaults->port());
+    // A full URL with a name or another scheme is likely a proxy's, on the standard port.
+    const bool is_same_service =
+        !has_scheme || (parsed->scheme() == defaults->scheme() && parsed->host_type() != boost::urls::host_type::name);
+    if (is_same_service && defaults->has_port()) *origin += ":" + std::string(defaults->port());
     return origin;
 }
 

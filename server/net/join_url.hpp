@@ -11,7 +11,8 @@ namespace sawt::net {
 bool is_local_url(std::string_view url);
 
 // Reads an address that a person typed or pasted. Without a scheme, it takes the scheme and any missing port from
-// `base`. A path is dropped. Returns nothing if the text is not an HTTP or HTTPS address.
+// `base`. An IP address with the scheme of `base` takes a missing port too. A path is dropped. Returns nothing if the
+// text is not an HTTP or HTTPS address.
 std::optional<std::string> read_join_url(std::string_view typed, std::string_view base);
 
 }  // namespace sawt::net
