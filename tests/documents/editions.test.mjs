@@ -24,6 +24,7 @@ async function open(t, meeting = 'approved_plan') {
   return {
     workshop,
     bytes,
+    folder,
     output,
     text: async (route) => READERS[/\.(\w+)/.exec(route)[1]](await bytes(route)).replace(/\p{Cf}/gu, ''),
     page: async (query = '') => htmlText(await (await request(workshop, `/plan/${workshop.code}?${query}`)).text()),
@@ -33,6 +34,19 @@ async function open(t, meeting = 'approved_plan') {
       }),
   };
 }
+
+test('minutes name the zone beside the day, which depends on it', async (t) => {
+  const { workshop, output, folder } = await open(t, 'poll'),
+    days = [];
+  for (const TZ of ['EAST-14', 'WEST+12']) {
+    const words = ['--data', join(folder, 'data'), '-o', output + TZ, '--format', 'minutes', '--lang', 'en'];
+    runCommand(['export', workshop.code, ...words], { env: { ...process.env, TZ } });
+    const text = wordText(readFileSync(output + TZ)).replace(/\p{Cf}/gu, '');
+    days.push(/(\w+day), \d+ \w+ \d+ \((UTC.\d+)\)/.exec(text).slice(1));
+  }
+  assert.notEqual(days[0][0], days[1][0]);
+  assert.deepEqual([days[0][1], days[1][1]], ['UTC+14', 'UTC\u221212']);
+});
 
 test('every format of a version names it, and has nothing that came later', async (t) => {
   const { workshop, text, page } = await open(t),

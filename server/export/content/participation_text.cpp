@@ -14,7 +14,7 @@ std::string attendance_figure(const voice& in, const workshop_attendance& attend
 }
 
 std::string attendance_sentences(const voice& in, const workshop_attendance& attendance, utc_seconds day) {
-    std::string met = in(words::summary_met, rational(attendance.people), in.date(day));
+    std::string met = in(words::summary_met, rational(attendance.people), in.date_and_zone(day));
     if (attendance.basis == attendance_basis::cards || attendance.basis == attendance_basis::head_count) return met;
     if (attendance.basis == attendance_basis::devices_and_paper)
         return met + " " + std::string(in(words::summary_by_paper));

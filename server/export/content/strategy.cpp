@@ -402,7 +402,7 @@ strategy strategy_heading_of(const voice& in, const strategy_record& told) {
     all.kind = in(words::plan_title);
     all.title = in.text(told.title);
     all.held = in.text(told.paper.place);
-    if (told.held > 0) all.held += (all.held.empty() ? "" : " · ") + in.date(told.held);
+    if (told.held > 0) all.held += (all.held.empty() ? "" : " · ") + in.date_and_zone(told.held);
     // A later version is dated by its approval, not by the first workshop.
     if (told.plan.is_version && !told.plan.versions.empty()) all.held = due_text(in, told.plan.version->date);
     all.people = content::attendance_line(in, told, told.plan_attendance());
