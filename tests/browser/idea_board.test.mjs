@@ -83,6 +83,11 @@ inEachEngine('the board', (place) => {
     await page.viewport(1366, 768);
     await desk.presses('sort-ideas');
 
+    const passed = await desk.currentIdea();
+    await desk.click('[data-act="sort-next"]');
+    await desk.click('[data-term][data-is="free"] [data-act="sort-back"]');
+    assert.equal(await desk.currentIdea(), passed);
+
     const made = [];
     for (let left = groups.flat().length; left > 0; left--) {
       const text = await desk.currentIdea(),
@@ -100,9 +105,13 @@ inEachEngine('the board', (place) => {
     assert.deepEqual(await countsOn(desk), sizes);
     await desk.click('[data-topic]:first-child [data-act="open-topic"]');
     await page.typeAtCursor(TITLE);
+    await seesText(desk, '[data-term][data-is="held"]', made[0][0]);
     await looksAt(desk, 'topic');
     await page.press('Enter');
     await seesText(stage, '.card-text', TITLE);
+    await page.type('[data-field="sort-search"]', TITLE);
+    await seesText(desk, '[data-topic][data-chosen]', TITLE);
+    await page.press('Escape');
 
     await desk.click('[data-act="flip-chart"]');
     await page.type('[data-field="flip-chart"]', '- solar panels');

@@ -20,7 +20,7 @@
 //                 Results: download-FORMAT, chart-png, chart-svg, chart-copy, save-head-count; cut-all, cut-groups, round-NUMBER, show-round, show-current-round, sort, privacy;
 //                 addresses, copy-PAGE, visit-PAGE, open-stage, open-wall, open-records, language, theme, full, keys, toggle-singles, dismiss, pane-NAME;
 //                 door-lock, door-unlock, late, late-sure, late-back, cover (with data-word), uncover, undo-cover;
-//                 sort-ideas, sort-join, sort-new, sort-next, sort-cover, sort-undo, sort-finish, open-topic, save-topic, sort-part-text, flip-chart, join-equal-topics, carry-topics;
+//                 sort-ideas, sort-join, sort-new, sort-next, sort-back (the waiting idea that was last left for later), sort-cover, sort-undo, sort-finish, open-topic, save-topic, sort-part-text, flip-chart, join-equal-topics, carry-topics;
 //                 carry (what goes on the next ballot), carry-tick, carry-none, carry-all, carry-take, carry-pass; hands, tablet, cards; as-cards, as-cloud;
 //                 merge-skip; project-add, project-hide, project-show, project-save, project-restore, project-translate,
 //                 project-hide-answer, project-mine, project-theirs; links; conflict-mine, conflict-theirs, dismiss-wake,
@@ -43,7 +43,8 @@
 //                 Results: recorded-role, head-count
 //   [data-project] TABLE-NUMBER in the project grid and on the projects page; [data-answer] one of its answers, with data-gap, data-hidden
 //   [data-since]  while the stage is frozen: ballots that came since
-//   [data-idea]   the board's current idea; [data-term] another idea; [data-topic] a topic, with data-count and data-similar
+//   [data-idea]   the board's current idea; [data-term] another idea, with data-is (free: waiting; held: in the open topic)
+//   [data-topic]  a topic, with data-count, data-similar and data-chosen (the search result that Enter selects)
 //   [data-option], [data-group], [data-fact] (connected, behind, saving, link, latency), [data-dialog]
 
 import { words } from '#words/phone/scores+costs+plan+core+result+sheet+notices+notice_details+swot+pages+methods+wall+verbs+reasons+desk+start+samples+downloads+strategy';
