@@ -233,7 +233,7 @@ void api::change_keys(const net::request& asked, room_host* host, const answer& 
         const auto changed = rooms_.change_keys(code, now->keys().facilitator, fresh);
         if (const auto* why = std::get_if<problem>(&changed)) {
             spdlog::error("{}", why->text);
-            return done(error(503, "not-saving", asked));
+            return done(not_saving(asked, "change-not-saved"));
         }
         if (!std::get<bool>(changed)) return done(error(401, "wrong-key", asked));
         spdlog::info("the keys of workshop {} were changed in the console", code);

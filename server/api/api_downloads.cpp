@@ -92,7 +92,7 @@ void api::download(const net::request& asked, room_host* host, const answer& don
             return done(error(404, "not-found", asked, unknown_plan_text(choice) + held_back));
         if (!made) {
             spdlog::error("download of {}: {}", code, made.error().message());
-            return done(error(500, "server-error", asked));
+            return done(export_error(asked, made.error()));
         }
         done(download_response(kind, name, std::move(*made), hidden_texts));
     };

@@ -20,12 +20,12 @@ struct joint_job {
     joint_report_file file;
     std::vector<std::shared_ptr<room_host>> hosts;
     std::function<void(net::response)> done;
-    net::response busy, failed;
+    net::request asked;
 };
 
 net::response joint_response(const joint_job& job) {
     auto made = job.file.finish();
-    if (!made) return job.failed;
+    if (!made) return export_error(job.asked, made.error());
     net::response r;
     r.type = download_named("progress")->type;
     r.headers.emplace_back("Content-Disposition", "attachment; filename=\"" + job.file.name() + "\"");
@@ -44,7 +44,7 @@ void continue_joint_report(const std::shared_ptr<joint_job>& job, std::size_t ne
             job->file.add(job->events, host.code(), host.named().title);
         continue_joint_report(job, next + 1);
     });
-    if (!is_queued) job->done(job->busy);
+    if (!is_queued) job->done(error(429, "too-many-messages", job->asked));
 }
 
 }  // namespace
@@ -70,7 +70,7 @@ void api::joint_report(const net::request& asked, room_host* /*host*/, const ans
                                                                             : disclosure::audience::organiser;
         const utc_seconds now = std::chrono::system_clock::to_time_t(std::chrono::system_clock::now());
         joint_job job{downloads_, rooms_.log(), {reader_of(net::language_wish(asked), {}).tag, reader, now},
-            std::move(hosts), done, error(429, "too-many-messages", asked), error(500, "server-error", asked)};
+            std::move(hosts), done, asked};
         continue_joint_report(std::make_shared<joint_job>(std::move(job)), 0);
     });
 }

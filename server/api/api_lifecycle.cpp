@@ -69,7 +69,7 @@ void api::delete_workshop(const net::request& asked, room_host* host, const answ
     rooms_.in_background(host->code(), [this, asked, host = host->shared_from_this(), done] {
         if (const auto why = rooms_.delete_workshop(host)) {
             spdlog::error("{}", why->text);
-            return done(error(503, "not-saving", asked));
+            return done(not_saving(asked, "change-not-saved"));
         }
         take_offline(host->code());
         spdlog::info("workshop {} was deleted", host->code());

@@ -1,6 +1,7 @@
 #include "server/api/api_requests.hpp"
 
 #include "server/log/advice.hpp"
+#include "server/platform/file.hpp"
 
 #include <sawt/canonical.hpp>
 
@@ -8,6 +9,27 @@
 #include <spdlog/spdlog.h>
 
 namespace sawt::hall {
+
+namespace {
+
+bool is_disk_full(boost::system::error_code why) {
+    return why.category() == boost::system::generic_category() && platform::is_out_of_space(why.value());
+}
+
+// The spreadsheet library reports a failed write without its cause, and frees what it wrote. So try a write of our own.
+bool is_temporary_folder_full() {
+    constexpr std::size_t probe_bytes = std::size_t{1} << 20U;
+    auto probe = platform::file::scratch();
+    if (probe) probe->write(std::string(probe_bytes, ' '));
+    return is_disk_full(probe ? probe->finish() : probe.error());
+}
+
+}  // namespace
+
+net::response export_error(const net::request& asked, boost::system::error_code why) {
+    if (!is_disk_full(why) && !is_temporary_folder_full()) return error(500, "server-error", asked);
+    return error_with_text(500, "server-error", asked, "download-disk-full");
+}
 
 std::optional<std::string> text_in_body(const net::request& asked, const char* name) {
     const nlohmann::json body = parse_json(asked.body).value_or(nullptr);

@@ -34,12 +34,21 @@ inline net::response error(
     return r;
 }
 
-// The error `not-saving` with the text of another catalogue key, because its own text is about a vote.
-inline net::response not_saving(const net::request& asked, std::string_view text_key) {
-    net::response refused = error(503, text_key, asked);
-    refused.body.replace(refused.body.find(text_key), text_key.size(), "not-saving");
+// An error with the text of another catalogue key.
+inline net::response error_with_text(
+    unsigned status, std::string_view reason, const net::request& asked, std::string_view text_key) {
+    net::response refused = error(status, text_key, asked);
+    refused.body.replace(refused.body.find(text_key), text_key.size(), reason);
     return refused;
 }
+
+// The own text of `not-saving` is about a vote.
+inline net::response not_saving(const net::request& asked, std::string_view text_key) {
+    return error_with_text(503, "not-saving", asked, text_key);
+}
+
+// The error `server-error` for a download that could not be made. Its text names a full disk. May write to the disk.
+net::response export_error(const net::request& asked, boost::system::error_code why);
 
 // The token in /watch/TOKEN, /ws/watch/TOKEN or /api/watch/TOKEN/…; "" for any other path.
 inline std::string_view watch_token_in(std::string_view path) {

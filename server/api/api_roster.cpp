@@ -134,7 +134,7 @@ void api::download_attendance(const net::request& asked, room_host* host, const 
             const auto listed = read_roster(rooms_.log(), code);
             if (!listed) return done(unreadable_roster(asked, code, listed.error()));
             auto made = make_attendance_sheet(in, title, lines, listed->rows);
-            if (!made) return done(error(500, "server-error", asked));
+            if (!made) return done(export_error(asked, made.error()));
             net::response sheet =
                 text_response("", 200, "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet");
             sheet.headers.emplace_back(

@@ -113,7 +113,7 @@ void api::answer_created(const net::request& asked, const hall::founding& made, 
         return done(error(400, "bad-agenda", asked, why->path + " " + why->problem));
     if (const auto* why = std::get_if<problem>(&made)) {
         spdlog::error("{}", why->text);
-        return done(error(503, "not-saving", asked));
+        return done(not_saving(asked, "change-not-saved"));
     }
     const auto& host = std::get<std::shared_ptr<room_host>>(made);
     const nlohmann::json told{{"code", host->code()}, {"keys", keys_json(host->identities()->keys())}};

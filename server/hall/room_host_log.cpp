@@ -49,7 +49,7 @@ void room_host::answered(boost::system::result<std::vector<log::placed>> places)
             spdlog::error("{}",
                 log::sentence("workshop " + code_ + " cannot be saved and is not accepting votes", places.error()));
         batch_.clear();
-        room_.not_saved(now_ms());
+        room_.not_saved(now_ms(), places.error() == boost::system::errc::no_space_on_device);
     }
     if (stopping_ && batch_.empty()) say_goodbye();
 }

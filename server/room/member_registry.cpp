@@ -194,6 +194,20 @@ std::shared_ptr<const keyed_event> member_registry::with_private_id(
     return keyed;
 }
 
+namespace {
+
+// The plain text of `not_saving` tells a voter that the phone keeps the vote. Staff are told about the server instead.
+refusal worded_for(role reader, refusal why) {
+    if (why.why != reason::not_saving) return why;
+    if (reader == role::voter)
+        why.detail.clear();
+    else if (why.detail.empty())
+        why.detail = "change-not-saved";
+    return why;
+}
+
+}  // namespace
+
 void member_registry::answer(member_id who, const event& asked, const place_or_refusal& with) {
     const auto found = members_.find(who);
     if (found == members_.end()) return;
@@ -203,7 +217,7 @@ void member_registry::answer(member_id who, const event& asked, const place_or_r
         const auto* cast = why->why == reason::overtaken ? std::get_if<ballot_cast>(&asked) : nullptr;
         const core::visible_voter table({state_, disclosure::audience::voter});  // only a table's sheet is overtaken
         out_.reply(who,
-            core::refused_frame(says.id, says.item, *why, found->second.lang,
+            core::refused_frame(says.id, says.item, worded_for(found->second.as, *why), found->second.lang,
                 cast == nullptr ? std::string{} : core::newest_ballot(table, cast->item, cast->voter)));
     } else {
         says.entry = std::get<log::place>(with).number;

@@ -86,7 +86,7 @@ public:
 
     // Of all that was appended and has not come back, nothing is waited for any more. If it was kept all the same, it
     // comes by follow() like another node's.
-    void not_saved(std::int64_t now_ms);
+    void not_saved(std::int64_t now_ms, bool is_disk_full = false);
 
     // Where nodes share the log: the room has all that the log had at `as_of_ms`; or that could not be found out.
     void confirmed(std::int64_t as_of_ms, std::int64_t now_ms);

@@ -44,7 +44,7 @@ void room::follow(std::span<const log::placed> entries, std::int64_t now_ms) {
     take_deferred(now_ms);
 }
 
-void room::not_saved(std::int64_t now_ms) {
+void room::not_saved(std::int64_t now_ms, bool is_disk_full) {
     log_.answered();
     log_.failed(now_ms);
     while (!pending_.empty()) {
@@ -54,7 +54,7 @@ void room::not_saved(std::int64_t now_ms) {
         const flight landed = pending_.land(what);
         if (came != nullptr && state_.has_cards()) answer_claim(came->participant, reason::not_saving, now_ms);
         secrets_.note_landed(landed);
-        members_.answer_all(landed, refusal{reason::not_saving, "", {}});
+        members_.answer_all(landed, refusal{reason::not_saving, is_disk_full ? "disk-full" : "", {}});
     }
     secrets_.open_later(now_ms);
     note_saving(now_ms);

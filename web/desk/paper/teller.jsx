@@ -49,7 +49,7 @@ export function Teller({ item }) {
     store(before?.pile ?? next.pile, next);
     setCounting(false);
     setError('');
-    const { text } = await desk.ask({
+    const { text, reason } = await desk.ask({
       do: 'pile',
       item: id,
       round,
@@ -59,7 +59,7 @@ export function Teller({ item }) {
     });
     if (text === undefined) return; // without an answer, typing goes on
     setError(text);
-    store(next.pile, before);
+    if (reason !== 'not-saving') store(next.pile, before);
   }
   /** @param {Act} command */
   async function send(command) {

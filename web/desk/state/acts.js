@@ -61,7 +61,8 @@ export function createActs({
       const act = waiting.get(message.id);
       if (!act) return;
       if (message.type === RECEIPT) settle(message.id, { done: true, item: message.item, entry: message.entry });
-      if (message.type === REFUSED && message.retry)
+      // A full disk does not pass by itself, so the facilitator must hear of it.
+      if (message.type === REFUSED && message.retry && message.detail !== 'disk-full')
         later(() => {
           if (waiting.has(message.id)) send(act.message);
         }, RETRY_MS);

@@ -67,6 +67,15 @@ test('a server that cannot save is asked again under the same id', () => {
   );
 });
 
+test('a full disk is reported at once', async () => {
+  const { acts } = world();
+  const answer = acts.perform({ do: 'close', item: 'a' });
+  const refusal = { reason: 'not-saving', text: 'the disk is full' };
+  acts.receive({ type: 'refused', id: 'act-1-made', detail: 'disk-full', retry: true, ...refusal });
+  assert.equal(acts.size, 0);
+  assert.deepEqual(await answer, { done: false, ...refusal, item: undefined });
+});
+
 test('an act without an answer is given up before it can surprise the room', async () => {
   const it = world();
   it.linked = false;
