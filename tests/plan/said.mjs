@@ -70,6 +70,14 @@ export function tongue(lang) {
       const [year, at, day] = by.split('-').map(Number);
       return [day, month(at), year].filter(Boolean).join(' ');
     },
-    day: (/** @type {string} */ at) => plain(dated({ dateStyle: 'full' }).format(new Date(at))),
+    day: (/** @type {string} */ at) => `${plain(dated({ dateStyle: 'full' }).format(new Date(at)))} (${zoneAt(at)})`,
   };
+}
+
+/** This computer's, such as "UTC+5:30". @param {string} at */
+function zoneAt(at) {
+  const east = -new Date(at).getTimezoneOffset(),
+    size = Math.abs(east),
+    minutes = size % 60 ? `:${size % 60}` : '';
+  return east === 0 ? 'UTC' : `UTC${east < 0 ? '\u2212' : '+'}${Math.floor(size / 60)}${minutes}`;
 }

@@ -66,7 +66,7 @@ function factsOf(plan, lang) {
       plan.projects.filter((one) => !one.cost).map(({ what }) => what),
     ],
     summary: [
-      plan.opened && day(plan.opened).replace(/ \(.*/, ''),
+      plan.opened && day(plan.opened),
       plan.objectives.map((one) => pick(one.text)),
       [
         plan.voters,
