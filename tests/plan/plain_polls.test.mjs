@@ -139,7 +139,8 @@ test('short minutes start on the first page, list a vote once, and chart no moti
   for (const { id } of items) await day.holds(id, [{ choice: 'a' }]);
   const [text] = await minutesAndSlides(day),
     xml = String(unzipped(await day.file('minutes.docx')).get('word/document.xml'));
-  assert.doesNotMatch(xml, /pageBreakBefore|TOC1|(?<!:\d\d )UTC/);
+  assert.doesNotMatch(xml, /pageBreakBefore|TOC1/);
+  assert.equal(text.match(/(?<!:\d\d )UTC/g).length, 1, 'only the day has a zone without a time');
   assert.deepEqual(
     [/^\| 1 \| motion/gm, /\[chart/g].map((pattern) => text.match(pattern).length),
     [1, 1],
