@@ -200,12 +200,15 @@ test('withdrawing versions and reports, and backdating new ones, erases nothing 
     /1 of 1 \/ Approved targets met[^|]*Version 1: 0 of 1/,
     /\| Version 1 \| Board \/ Withdrawn on 31 December 2025: Clerical error/,
     eased,
-    /Needs attention[^#]*Changes in version 3: 2\s+Version 1 · Withdrawn on[^#]*Firms \(Target\)[^#]*Energy audits \(Deadline\)/,
     /Corrections to report 1[^#]*Clerical error[^#]*Firms[^#]*\| 11 \/ 30 June 2025 \| – \|/,
     /Energy audits[^|]*\| Not started \| June 2026[^|]*Version 1: March 2025/,
     /Reduced after this period: Municipality: 60,000 EUR\. Committed now: 0 EUR/,
   ])
     assert.match(report, wanted);
+  assert.match(
+    await plan.report('&report=2'),
+    /Needs attention[^#]*Changes in version 3: 2\s+Version 1 · Withdrawn on[^#]*Firms \(Target\)[^#]*Energy audits \(Deadline\)/,
+  );
   assert.doesNotMatch(report, /Mistake/, 'a version that was withdrawn at once, and never used, is not listed');
 });
 
