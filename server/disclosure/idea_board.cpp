@@ -190,7 +190,7 @@ std::optional<refusal> check_hiding(const workshop& state, const act& command) {
     if (it == nullptr || !collects_texts(it->plan)) return std::nullopt;  // the state machine refuses these
     const bool is_assistant = command.by == "assistant";
     const auto has_board = [&](const vote_round& round) { return sees_board(audience::assistant, *it, round); };
-    if (is_assistant && (command.state || std::none_of(it->rounds.begin(), it->rounds.end(), has_board)))
+    if (is_assistant && std::none_of(it->rounds.begin(), it->rounds.end(), has_board))
         return refusal{reason::not_allowed, "", {}};
     if (state.objection(command)) return std::nullopt;
     const auto is_on_ballot = [&] {

@@ -65,7 +65,7 @@ async function live(t) {
   const [word] = ballotOf('voter 0', groups[0], texts).words;
   await byWire.act('cover', { item: texts.id, word, text: { en: 'It names somebody' } });
   await byWire.act('uncover', { item: texts.id, word });
-  await byWire.act('hide_request', { item: texts.id, word, state: 'declined' });
+  await byWire.act('hide_request', { item: texts.id, word, state: 'withdrawn' });
   const written = groups.flatMap((group, i) => (i === 4 ? [] : ballotOf(`voter ${i}`, group, texts).words));
   await byWire.act('merge', { item: texts.id, options: [word, written.find((other) => other !== word)] });
   await byWire.act('part', { item: texts.id, options: [word] });

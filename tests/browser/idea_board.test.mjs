@@ -152,10 +152,17 @@ inEachEngine('the board', (place) => {
     assert.equal((await optionsOn(desk)).length, 10);
     await seesText(await Records.open(context, running), '.written-head', TITLE);
 
-    await helper.click('[data-topic]:nth-child(2) [data-act="open-topic"]');
-    await helper.click('dialog[open] [data-act="sort-cover"]');
-    await seesText(helper, 'body', 'until the facilitator confirms');
-    await seesText(desk, '[data-hide-request]', agenda.items[1].title);
+    async function asksToHide() {
+      await helper.click('[data-topic]:nth-child(2) [data-act="open-topic"]');
+      await helper.click('dialog[open] [data-act="sort-cover"]');
+      await seesText(helper, 'body', 'a request to hide it was sent');
+      await seesText(desk, '[data-hide-request]', agenda.items[1].title);
+    }
+    await asksToHide();
+    await helper.page.press('Escape');
+    await helper.click('[data-act="sort-undo"]');
+    await desk.sees('that Undo withdrew the request', () => !document.querySelector('[data-hide-request]'));
+    await asksToHide();
     await looksAt(helper, 'hide-asked');
     await looksAt(desk, 'hide-request');
     assert.equal(await phone.page.eval(() => document.body.textContent.includes('[…')), false);

@@ -134,13 +134,14 @@ test('an assistant hides an idea that is on no ballot, and asks the facilitator 
     assert.equal(await answer(meeting.assist('cover', idea(word, { text: REASON }))), 'idea-in-vote');
     assert.equal(await answer(meeting.assist('hide_request', idea(word))), 'receipt');
   }
-  assert.equal(await answer(meeting.assist('hide_request', idea('exports', { state: 'declined' }))), 'not-allowed');
+  for (const state of [undefined, 'withdrawn'])
+    assert.equal(await answer(meeting.assist('hide_request', idea('loans', { state }))), 'receipt');
   assert.deepEqual(await asked(), ['exports priorities', 'testing priorities']);
 
   const hiding = { word: 'exports', text: REASON };
   assert.equal(await answer(meeting.act('cover', 'ideas', { ...hiding, mode: 'keep-ballots' })), 'idea-in-vote');
   await meeting.act('cover', 'ideas', hiding);
-  await meeting.act('hide_request', 'ideas', { word: 'testing', state: 'declined' });
+  await meeting.act('hide_request', 'ideas', { word: 'testing', state: 'withdrawn' });
   assert.equal(await asked(), undefined);
   assert.deepEqual(
     (await meeting.items()).priorities.options.map(({ text }) => text),

@@ -21,7 +21,7 @@ export function termNamed({ params: { reasons, languages, merge_ta_marbuta } }, 
 /** `cover`, `uncover` and `hide_request`. @param {Item} item @param {any} entry @returns {string | null} why it is refused */
 export function hideResponse(item, { type, word, text, state }) {
   const term = item.method === 'words' ? termNamed(item, word ?? '') : '';
-  if (type === 'hide_request') return term === '' || (state ?? 'declined') !== 'declined' ? 'bad-act' : null;
+  if (type === 'hide_request') return term === '' || (state ?? 'withdrawn') !== 'withdrawn' ? 'bad-act' : null;
   if (term === '' || (type === 'cover' ? !text : !item.hidden.has(term))) return 'bad-act';
   item.hidden[type === 'cover' ? 'add' : 'delete'](term);
   return null;

@@ -316,8 +316,8 @@ std::optional<refusal> objection_to_cover(const act& done, const item_state& it)
     const std::string term = term_in(it.plan, done.word);
     if (term.empty()) return refuse_command("no-such-idea", "word must be a written response in this vote");
     if (done.what == deed::hide_request)
-        return done.state && done.state != "declined" ? std::optional(malformed_command("state must be declined"))
-                                                      : std::nullopt;
+        return done.state && done.state != "withdrawn" ? std::optional(malformed_command("state must be withdrawn"))
+                                                       : std::nullopt;
     if (done.what == deed::cover)
         return done.text.empty() ? std::optional(refuse_command("reason-needed", "cover needs a reason in text"))
                                  : std::nullopt;

@@ -5,7 +5,7 @@
 /** @typedef {Label & {text: string, count: number, ideas: Idea[]}} Topic */
 /** @typedef {{entry: number, ideas: Map<string, Idea>, topics: Label[], untold: number}} Board ideas are in the order in which this page saw them */
 /** @typedef {{from?: string, topic?: string, new?: boolean, title?: string, was?: string, category?: string, remove?: boolean}} Request */
-/** @typedef {{do: 'sort' | 'retitle' | 'flipchart' | 'cover' | 'uncover', options?: string[], what?: Request, word?: string, text?: T, mode?: string}} Command */
+/** @typedef {{do: 'sort' | 'retitle' | 'flipchart' | 'cover' | 'uncover' | 'hide_request', options?: string[], what?: Request, word?: string, text?: T, mode?: string, state?: string}} Command */
 
 /** @type {Board} */
 export const EMPTY_BOARD = { entry: 0, ideas: new Map(), topics: [], untold: 0 };

@@ -42,6 +42,8 @@ export function createSession(desk, item, round, storage) {
   const listeners = new Set();
   /** Ideas that were put off, in that order. @type {Set<string>} */
   const postponed = new Set();
+  /** The commands that were refused because their idea is on a ballot. @type {WeakSet<Command>} */
+  const on_ballot = new WeakSet();
   /** @type {{command: Command, entry?: number}[]} */
   let pending = [];
   /** @type {{undo: Command[], term?: string}[]} */
@@ -140,13 +142,6 @@ export function createSession(desk, item, round, storage) {
     refresh(next.term);
   }
 
-  /** @param {Idea} idea */
-  async function requestHiding({ term, text }) {
-    postponed.add(term);
-    const { done } = await desk.ask({ do: 'hide_request', item, word: term });
-    if (done) view.news = { key: 'hide_asked', args: { text }, is_warning: true };
-  }
-
   /** Shows their effect at once. @param {Command[]} commands @param {string} [wanted] @returns {Promise<boolean[]>} which were accepted */
   function send(commands, wanted) {
     const steps = commands.map((command) => /** @type {(typeof pending)[number]} */ ({ command }));
@@ -161,7 +156,7 @@ export function createSession(desk, item, round, storage) {
         if (command.what) last_entry = Math.max(last_entry, step.entry ?? 0);
         if (!answer.done)
           view.news = { key: 'no_answer', text: answer.text, args: idea && { about: idea.text }, is_warning: true };
-        if (command.do === 'cover' && answer.cause === 'idea-in-vote' && idea) await requestHiding(idea);
+        if (answer.cause === 'idea-in-vote') on_ballot.add(command);
         if (!answer.done || (step.entry ?? 0) <= sent.entry) refresh();
         return answer.done;
       }),
@@ -190,6 +185,17 @@ export function createSession(desk, item, round, storage) {
       { key: 'board_placed', args: { title } },
       term,
     );
+
+  /** An idea that is on a ballot is left to the facilitator. @param {Idea} idea @param {T} reason */
+  async function hide({ term: word, text }, reason) {
+    /** @type {Command} */
+    const cover = { do: 'cover', word, text: reason, mode: 'keep-ballots' },
+      is_hidden = await perform(cover, [{ do: 'uncover', word }], { key: 'cover_done' }, word);
+    if (!on_ballot.has(cover)) return is_hidden;
+    postponed.add(word);
+    const news = { key: 'hide_asked', args: { text }, is_warning: true };
+    return perform({ do: 'hide_request', word }, [{ do: 'hide_request', word, state: 'withdrawn' }], news);
+  }
 
   return {
     view,
@@ -258,14 +264,7 @@ export function createSession(desk, item, round, storage) {
       idea &&
       place(idea, { topic: randomId().slice(0, 10), new: true, title, category: view.category }, title || idea.text),
     /** @param {T} reason */
-    hide: (reason, idea = meantIdea()) =>
-      idea &&
-      perform(
-        { do: 'cover', word: idea.term, text: reason, mode: 'keep-ballots' },
-        [{ do: 'uncover', word: idea.term }],
-        { key: 'cover_done' },
-        idea.term,
-      ),
+    hide: (reason, idea = meantIdea()) => idea && hide(idea, reason),
     /** @param {Topic} topic @param {Idea} idea */
     takeOut: (topic, idea) =>
       perform({ do: 'sort', options: [idea.term], what: { from: topic.id } }, backTo(topic, [idea]), {

@@ -5,23 +5,29 @@ import { Banner } from '../components/banner.jsx';
 import { useDesk } from '../components/context.js';
 import { DEFAULT_REASON } from './hidden_texts.jsx';
 
+/** In the order in which this page first saw them, so that a new request does not move the buttons of another. @type {string[]} */
+let order = [];
+
 export function HideRequests() {
   const { t, i18n, state, perform } = useDesk(),
     requests = itemsInOrder(state).flatMap(({ id, hide_requests = [] }) =>
-      hide_requests.map((one) => ({ ...one, id })),
-    );
+      hide_requests.map((one) => ({ ...one, id, key: `${id}/${one.word}` })),
+    ),
+    keys = requests.map(({ key }) => key);
+  order = [...new Set([...order, ...keys])].filter((key) => keys.includes(key));
+  requests.sort((a, b) => order.indexOf(a.key) - order.indexOf(b.key));
   return (
     <>
-      {requests.map(({ id, word, item, text }) => (
+      {requests.map(({ key, id, word, item, text }) => (
         <Banner
-          key={`${id}/${word}`}
+          key={key}
           data-hide-request={word}
           text={t('hide_request', { text: i18n.pick(text).text, title: i18n.pick(state.items[item]?.title).text })}
           list={[
             {
               act: 'decline-hiding',
               label: t('hide_request_no'),
-              run: () => perform({ do: 'hide_request', item: id, word, state: 'declined' }),
+              run: () => perform({ do: 'hide_request', item: id, word, state: 'withdrawn' }),
             },
             {
               act: 'confirm-hiding',
