@@ -80,7 +80,7 @@ forEachSeed(
 );
 
 forEachSeed('a total that was withheld is never published, also not as a baseline', async (t, random) => {
-  const answers = [...Array.from({ length: 11 }, () => 20 + random.below(40)), 90 + random.below(9), 48_700],
+  const answers = [...Array.from({ length: 11 }, () => 2000 + random.below(4000)), 9000 + random.below(9), 4_870_000],
     question = poll('staff', { method: 'number', options: [{ id: 'unit', text: 'people' }] }),
     day = await openWorkshop(t, [poll('aims', { role: 'priorities' }), question], Array(answers.length).fill({})),
     { server } = day,
@@ -128,7 +128,7 @@ forEachSeed('a total that was withheld is never published, also not as a baselin
       await day.act('close', { item });
       max = undefined;
     } else {
-      max = random.of(['100', '80', undefined].filter((one) => one !== max));
+      max = random.of(['10000', '8000', undefined].filter((one) => one !== max));
       await day.act('limit', { item, max });
     }
     await look();

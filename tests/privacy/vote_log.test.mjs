@@ -6,9 +6,12 @@ import { test } from 'node:test';
 import { openWorkshop, sum, tableOf } from '../plan/vote_log.mjs';
 import { poll } from '../support/agenda.mjs';
 
-/** Both files without their check codes. */
+/** Both files without their check codes, and without the minutes at which the vote opened and closed. */
 const contentOf = async (day) =>
-  JSON.stringify([await day.sheets(), await day.csv()]).replace(/\b[0-9A-Z]{4}-[0-9A-Z]{4}\b/g, '');
+  JSON.stringify([await day.sheets(), await day.csv()]).replace(
+    /\b[0-9A-Z]{4}-[0-9A-Z]{4}\b|(?<=(Opened|Closed): )\d\d:\d\d/g,
+    '',
+  );
 
 /** The ballots arrive one at a time, from the first voter on. @param {object[]} ballots */
 async function hold(day, item, ballots) {
