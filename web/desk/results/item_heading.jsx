@@ -2,7 +2,6 @@
 
 import { isAnnounced } from '../../shared/announced.js';
 import { describeRound } from '../../shared/current_round.js';
-import { batchSizeOf } from '../../shared/batches.js';
 import { isByTables } from '../../shared/projects.js';
 import { tooFewAnswersText } from '../../shared/result_status.js';
 import { ruleParts } from '../../shared/rules.js';
@@ -57,12 +56,7 @@ export function ItemHeading({ item, round }) {
           />
         )}
         {round > 1 && round === item.round && <Chip text={t('round', { n: round })} />}
-        {status !== 'waiting' && (
-          <Chip
-            data-seen={is_seen || undefined}
-            text={too_few || t(seen, { first: 2 * batchSizeOf(state.workshop, item) })}
-          />
-        )}
+        {status !== 'waiting' && <Chip data-seen={is_seen || undefined} text={too_few || t(seen)} />}
         <span class="rule soft small">{joinFacts(...ruleParts(i18n, item), waitsWords(i18n, state, item))}</span>
       </p>
       {groups && <Note class="sealed" data-part="weights" text={t('rare_weights', { groups })} />}
