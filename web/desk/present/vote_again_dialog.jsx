@@ -27,6 +27,9 @@ import {
 
 /** @typedef {import('./vote_again.js').Choice} Choice */
 
+/** The server's placeholder for an option that quotes a hidden idea. */
+const HIDDEN_OPTION = /^\[… \d+\]$/u;
+
 /**
  * The commands name the round that was in view when the dialog opened, so that a change on another console refuses them.
  * @param {{item: Item}} props
@@ -40,7 +43,7 @@ export function VoteAgainDialog({ item }) {
     // No choice that annuls a result is selected for the facilitator.
     [choice, setChoice] = useState(choices.find((one) => one === 'round' || !annuls)),
     old_lines = (item.options ?? []).map(({ text }) => asLine(textOf(text))),
-    [list, setList] = useState(`${old_lines.join('\n')}\n`),
+    [list, setList] = useState(`${old_lines.filter((line) => !HIDDEN_OPTION.test(line)).join('\n')}\n`),
     [reason, setReason] = useState('');
   const lines = optionLinesOf(list, old_lines),
     title = t(voteAgainLabel(state, state.items[item.id] ?? item)),
