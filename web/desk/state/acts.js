@@ -70,7 +70,7 @@ export function createActs({
         settle(message.id, {
           done: false,
           reason: message.reason,
-          cause: message.cause,
+          ...(message.cause && { cause: message.cause }),
           text: message.cause_text ?? message.text,
           item: message.item,
         });

@@ -73,7 +73,7 @@ test('a full disk is reported at once', async () => {
   const refusal = { reason: 'not-saving', text: 'the disk is full' };
   acts.receive({ type: 'refused', id: 'act-1-made', detail: 'disk-full', retry: true, ...refusal });
   assert.equal(acts.size, 0);
-  assert.deepEqual(await answer, { done: false, ...refusal, cause: undefined, item: undefined });
+  assert.deepEqual(await answer, { done: false, ...refusal, item: undefined });
 });
 
 test('an act without an answer is given up before it can surprise the room', async () => {
