@@ -159,6 +159,8 @@ vote_settings visible_item::settings() const {
     for (const vote_round& one : item_->rounds) vote.quorums.push_back(one.box->entitled().quorum.value_or(0));
     if (std::adjacent_find(vote.quorums.begin(), vote.quorums.end(), std::not_equal_to<>()) == vote.quorums.end())
         vote.quorums.clear();
+    if (who_ == audience::assistant)
+        for (const std::string& term : item_->hide_requests) vote.hide_requests.emplace(term, ballot_text{});
     if (is_staff(who_)) {
         if (plan.based_on) vote.based_on = &*plan.based_on;
         vote.carries = plan.carries;

@@ -44,7 +44,7 @@ struct vote_settings {
     std::optional<bool> priorities{};
     chart_layout layout{};
     std::optional<round_ref> runoff_of{};
-    std::map<std::string, ballot_text> hide_requests{};  // staff only; by term
+    std::map<std::string, ballot_text> hide_requests{};  // by term; an assistant gets only the terms
     const option_source* based_on = nullptr;             // staff only
     std::optional<item_role> assumed_role{};             // staff only; of a vote without a recorded role
     std::vector<item_role> possible_roles{};             // staff only

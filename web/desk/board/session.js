@@ -2,7 +2,7 @@
 
 import { randomId } from '../../shared/random_id.js';
 import { termHash } from '../../shared/term_of.js';
-import { BOARD, WELCOME } from '../../shared/wire.js';
+import { BOARD, CHANGE, WELCOME } from '../../shared/wire.js';
 import { EMPTY_BOARD, positionsOf, topicsOf, withCommands, withMessage } from './model.js';
 
 /** @typedef {import('./model.js').Command} Command */
@@ -44,6 +44,8 @@ export function createSession(desk, item, round, storage) {
   const postponed = new Set();
   /** The commands that were refused because their idea is on a ballot. @type {WeakSet<Command>} */
   const on_ballot = new WeakSet();
+  /** The texts of the ideas that this page asked the facilitator to hide, by term. @type {Map<string, string>} */
+  const requested = new Map();
   /** @type {{command: Command, entry?: number}[]} */
   let pending = [];
   /** @type {{undo: Command[], term?: string}[]} */
@@ -194,7 +196,26 @@ export function createSession(desk, item, round, storage) {
     if (!on_ballot.has(cover)) return is_hidden;
     postponed.add(word);
     const news = { key: 'hide_asked', args: { text }, is_warning: true };
-    return perform({ do: 'hide_request', word }, [{ do: 'hide_request', word, state: 'withdrawn' }], news);
+    if (await perform({ do: 'hide_request', word }, [{ do: 'hide_request', word, state: 'withdrawn' }], news))
+      requested.set(word, text);
+    return false;
+  }
+
+  /** A request that has been answered can no longer be undone. @param {string} word */
+  function forgetRequest(word) {
+    requested.delete(word);
+    history = history.filter(({ undo: [first] }) => first.do !== 'hide_request' || first.word !== word);
+  }
+
+  /** @param {import('../../shared/wire.js').Message} change */
+  function noteAnswers(change) {
+    const changed = /** @type {Item[]} */ (change.items).find(({ id }) => id === item);
+    for (const [word, text] of changed ? requested : []) {
+      if (changed?.hide_requests?.some((one) => one.word === word)) continue;
+      forgetRequest(word);
+      view.news = change.do === 'cover' ? { key: 'cover_done' } : { key: 'hide_declined', args: { text } };
+      refresh();
+    }
   }
 
   return {
@@ -217,6 +238,7 @@ export function createSession(desk, item, round, storage) {
       let is_first = true;
       const stop = desk.onMessage((message) => {
         if (message.type === WELCOME) ask();
+        if (message.type === CHANGE) noteAnswers(message);
         if (message.type !== BOARD || message.item !== item || message.round !== round) return avoidColleagues();
         if (is_first && !message.whole) return;
         is_first = false;
@@ -230,6 +252,7 @@ export function createSession(desk, item, round, storage) {
       return () => {
         stop();
         is_open = is_chosen = false;
+        for (const word of requested.keys()) forgetRequest(word);
         desk.send({ type: BOARD });
         desk.reportWork(null);
       };
@@ -296,6 +319,7 @@ export function createSession(desk, item, round, storage) {
     undo() {
       const step = history.pop();
       if (!step) return;
+      if (step.undo[0].do === 'hide_request') forgetRequest(step.undo[0].word ?? '');
       view.news = { key: 'board_undone' };
       is_chosen = step.term !== undefined;
       return send(step.undo, step.term ?? '');
