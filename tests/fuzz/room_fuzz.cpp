@@ -267,6 +267,10 @@ private:
             asked["what"][extras_.one_in(4) ? "remove" : "new"] = true;
             command(std::move(asked));
         }
+        command(
+            R"({"do":"add","what":{"id":"quoting","kind":"vote","title":"Call 0599123456","method":"words"}})"_json);
+        command({{"do", "open"}, {"item", "quoting"}});
+        command({{"do", "hide_request"}, {"item", "board"}, {"word", "0599123456"}});
     }
 
     void enter_papers() {
