@@ -282,7 +282,7 @@ std::string approved_title_note(const voice& in, const strategy_plan& plan, cons
     const auto is_renaming = [&](const plan_difference& one) {
         return one.is == plan_difference::kind::field && one.field == "what" && one.subject == of.subject;
     };
-    const std::string same_translation(in(words::change_same_translation));
+    std::string same_translation(in(words::change_same_translation));
     if (const auto one = std::ranges::find_if(plan.revisions, is_renaming); one != plan.revisions.end() && of.approved)
         return is_lost_in_translation(in, *one) ? same_translation
                                                 : approved_note(in, isolated(quoted_wording(in, one->before.text)), "");

@@ -195,7 +195,7 @@ strategy_cell assessment_cell(const voice& in, const strategy_plan& plan, const 
     if (plan.is_version || plan.today.empty() || (!of.latest && !falls_short && !plan.period)) return {};
     const std::string now = assessment_text(in, of.assessment, of.targets.size());
     const indicator_assessment& promised = of.approved ? of.approved->assessment : of.assessment;
-    const strategy_cell plain{now, verdict_note(in, promised, of.approved ? of.approved->bound : of.bound),
+    strategy_cell plain{now, verdict_note(in, promised, of.approved ? of.approved->bound : of.bound),
         falls_short || is_met_late(promised)};
     if (!of.approved) return plain;
     const std::string approved = assessment_text(in, of.approved->assessment, of.approved->targets.size());

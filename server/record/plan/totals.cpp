@@ -23,7 +23,7 @@ cost_band sum(const std::optional<cost_band>& total, const cost_band& cost) {
 // What the project will have cost in the end. It has no upper bound if that is unknown.
 cost_band expected_cost(const plan_project& one) {
     const bool is_dropped = one.status() == project_status::dropped;
-    const cost_band estimate = is_dropped ? cost_band{0, rational(0)} : one.cost.value_or(cost_band{});
+    cost_band estimate = is_dropped ? cost_band{0, rational(0)} : one.cost.value_or(cost_band{});
     if (!one.spent || one.ignores_spending) return estimate;
     const rational spent(*one.spent);
     if (one.is_spending_final) return {spent, spent};

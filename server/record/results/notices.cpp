@@ -199,6 +199,15 @@ private:
             add(kinds::cards_changed);
     }
 
+    void add_wording(const kinds::kind& kind, replaced_wording one, const amendment& edit) {
+        if (edit.is_before_hidden) one.before = hidden_text_mark;
+        if (edit.is_after_hidden) one.after = hidden_text_mark;
+        add(kind,
+            {{"n", edit.round == round_.number ? edit.ballots : round_.ballots_kept()},
+                {"a", quotation{std::move(one.before)}}, {"b", quotation{std::move(one.after)}}},
+            edit.option);
+    }
+
     // The room is not sent earlier wordings, which may have been changed because they gave offence.
     void add_wordings() {
         bool is_reworded = false, is_retranslated = false;
@@ -211,12 +220,7 @@ private:
                     continue;
                 is_reworded = is_reworded || &kind == &kinds::earlier_wording;
                 is_retranslated = is_retranslated || &kind == &kinds::earlier_translation;
-                if (edit.is_before_hidden) one.before = hidden_text_mark;
-                if (edit.is_after_hidden) one.after = hidden_text_mark;
-                add(kind,
-                    {{"n", edit.round == round_.number ? edit.ballots : round_.ballots_kept()},
-                        {"a", quotation{std::move(one.before)}}, {"b", quotation{std::move(one.after)}}},
-                    edit.option);
+                add_wording(kind, std::move(one), edit);
             }
             if (changes_translation(edit, state_.plan().languages.front())) translated.insert(edit.option);
         }
