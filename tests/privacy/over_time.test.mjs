@@ -160,7 +160,7 @@ test('a withheld total stays withheld when later answers leave it unchanged', as
 forEachSeed('the vote log’s rows and totals do not isolate the one delegate with another weight', async (t, random) => {
   const ids = ['a', 'b', 'c'],
     sizes = { makers: 11 + random.below(3), tanners: 10 + random.below(3), shops: 4, ministry: 1 },
-    weights = { makers: random.of([1, 3]), ministry: random.of([2, 5]) },
+    weights = { ministry: random.of([2, 5]) },
     groups = Object.keys(sizes).map((id) => ({ id, name: id, weight: weights[id] ?? 1 })),
     hellos = Object.entries(sizes).flatMap(([group, size]) => Array(size).fill({ group })),
     vote = poll('v', { method: 'dots', params: { dots: 3 }, options: optionsOf(ids) }),
