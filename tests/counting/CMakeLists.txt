@@ -13,7 +13,7 @@ endif()
 add_test(NAME counting_third_party COMMAND counting_tests [third-party])
 set_tests_properties(counting_third_party PROPERTIES ENVIRONMENT SAWT_TEST_NEEDS=SAWT_COUNTING_CASES)
 
-# Ballots and parameters for any method, for the tests below and for bench_counting.
+# Ballots and parameters for any method, for the tests below and in other folders.
 add_library(sawt_random_ballots STATIC method_setups.cpp random_ballots.cpp spoilt.cpp)
 target_include_directories(sawt_random_ballots PUBLIC ${PROJECT_SOURCE_DIR})
 target_link_libraries(sawt_random_ballots PUBLIC sawt::sawt PRIVATE sawt_options)
