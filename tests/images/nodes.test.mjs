@@ -45,10 +45,10 @@ async function succeeds(...words) {
 test('three nodes migrate the database of 0.2.0 at once, and each serves the images of the others', async (t) => {
   const { path } = scratchFolder(),
     address = await database('released'),
-    recorded = (ending) => readFileSync(new URL(`../nodes/earlier/0.2.0.sql.${ending}`, import.meta.url)),
+    recorded = (ending) => gunzipSync(readFileSync(new URL(`../nodes/earlier/0.2.0.sql.${ending}`, import.meta.url))),
     images = [1, 2, 3].map((seed) => jpeg(seed, { bytes: 700 * 1024 }));
   chmodSync(path, 0o755);
-  writeFileSync(join(path, 'dump.sql'), gunzipSync(recorded('gz')));
+  writeFileSync(join(path, 'dump.sql'), recorded('gz'));
   await tool('psql', '-Xq', '-v', 'ON_ERROR_STOP=1', '-f', join(path, 'dump.sql'), address);
   const nodes = await Promise.all(images.map((_, i) => nodeOf(t, address, recordedKeysIn(join(path, `node${i}`)))));
   for (const { ready } of nodes) await assertLacks(firstWorkshop(ready), images[0]);
@@ -61,8 +61,8 @@ test('three nodes migrate the database of 0.2.0 at once, and each serves the ima
   await nodes[0].start();
   for (const node of nodes) {
     await assertServes(firstWorkshop(node.ready), ...images);
-    assert.equal(entriesOf((await node.read('log.jsonl')).text), String(gunzipSync(recorded('jsonl.gz'))));
-    assert.deepEqual(await checkCodesAt(node), JSON.parse(recorded('json')).checkCodes);
+    assert.equal(entriesOf((await node.read('log.jsonl')).text), String(recorded('jsonl.gz')));
+    assert.deepEqual(await checkCodesAt(node), JSON.parse(recorded('json.gz')).checkCodes);
   }
 });
 

@@ -5,10 +5,10 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 
 import { Shim } from '../faults/shim.mjs';
 import { closedRounds } from '../releases/client.mjs';
+import { releases } from '../releases/recorded.mjs';
 import { admin, call, create, outcome } from '../support/http.mjs';
 import { test } from '../support/long_cases.mjs';
 import { runAsync, scratchFolder } from '../support/program.mjs';
@@ -206,12 +206,11 @@ test('take-out saves the images beside the log, and removes them from the folder
 
 for (const release of ['0.1.0', '0.2.0'])
   test(`the data of ${release} keeps its entries and check codes when its first image migrates it`, async (t) => {
-    const recorded = fileURLToPath(new URL(`../releases/data/${release}`, import.meta.url)),
-      expected = JSON.parse(readFileSync(`${recorded}.json`)),
+    const { archive, expected } = releases.find(({ version }) => version === release),
       { path } = scratchFolder(),
       data = join(path, 'data'),
       format = () => readFileSync(join(data, 'sawt.db')).readUInt32BE(60);
-    execFileSync('tar', ['-xzf', `${recorded}.tar.gz`, '--no-same-owner', '-C', path]);
+    execFileSync('tar', ['-xzf', archive, '--no-same-owner', '-C', path]);
     const before = await startProcess(t, ['--data', data]);
     await assertLacks(before.workshop, page);
     await before.server.end('SIGTERM');

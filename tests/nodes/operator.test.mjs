@@ -165,7 +165,9 @@ describe('an operator', () => {
         { address } = await database(),
         kept = (ending) => readFileSync(inTree(`tests/nodes/earlier/${name.replace('.sql.gz', ending)}`)),
         entries = String(gunzipSync(kept('.sql.jsonl.gz'))),
-        { checkCodes, logKey, keys, features, tiedDay, meeting, strategy, planning } = JSON.parse(kept('.sql.json'));
+        { checkCodes, logKey, keys, features, tiedDay, meeting, strategy, planning } = JSON.parse(
+          gunzipSync(kept('.sql.json.gz')),
+        );
       chmodSync(path, 0o755);
       writeFileSync(join(path, 'dump.sql'), gunzipSync(kept('.sql.gz')));
       await tool('psql', '-Xq', '-v', 'ON_ERROR_STOP=1', '-f', join(path, 'dump.sql'), address);

@@ -69,5 +69,5 @@ const version = (await runAsync(['--version'])).stdout.split(/\s/)[1];
 const save = (ending, content) => writeFileSync(new URL(`earlier/${version}${ending}`, import.meta.url), content);
 save('.sql.gz', gzipSync(`${dump.replace(/^\\(un)?restrict .*$/gm, '')}\n`)); // older versions of psql lack these commands
 save('.sql.jsonl.gz', gzipSync(entries));
-save('.sql.json', `${JSON.stringify(expected, null, 2)}\n`);
+save('.sql.json.gz', gzipSync(`${JSON.stringify(expected, null, 2)}\n`));
 process.exit(0);

@@ -3,9 +3,8 @@
 
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 
 import { verify } from '../../web/recount/verify.js';
 import { admin, call } from '../support/http.mjs';
@@ -19,22 +18,17 @@ import { assertTiedDay } from './features_0_4.mjs';
 import { assertMeeting, meetingContent } from './features_0_5.mjs';
 import { assertStrategy } from './features_0_6.mjs';
 import { assertPlanning, PLANNING_WORKSHOPS } from './features_0_7.mjs';
+import { releases } from './recorded.mjs';
 
-const recorded = fileURLToPath(new URL('data', import.meta.url));
-
-const releases = readdirSync(recorded)
-  .filter((file) => file.endsWith('.json'))
-  .map((file) => ({ version: file.replace('.json', ''), expected: JSON.parse(readFileSync(join(recorded, file))) }));
-
-function unpacked(version) {
+function unpacked(archive) {
   const { path } = scratchFolder();
-  execFileSync('tar', ['-xzf', join(recorded, `${version}.tar.gz`), '--no-same-owner', '-C', path]);
+  execFileSync('tar', ['-xzf', archive, '--no-same-owner', '-C', path]);
   return path;
 }
 
-for (const { version, expected } of releases)
+for (const { version, archive, expected } of releases)
   test(`the data folder of ${version}`, async (t) => {
-    const server = await serve(null, join(unpacked(version), 'data'), expected.workshop.code);
+    const server = await serve(null, join(unpacked(archive), 'data'), expected.workshop.code);
     t.after(() => server.end());
     assert.equal(server.ready.admin_key, expected.admin_key);
     assert.deepEqual(server.workshop, expected.workshop);
@@ -80,9 +74,9 @@ for (const { version, expected } of releases)
     }
   });
 
-for (const { version, expected } of releases.filter((one) => !one.expected.meeting))
+for (const { version, archive, expected } of releases.filter((one) => !one.expected.meeting))
   test(`the workshops of ${version} are in the default workspace, before and after the first access link`, async (t) => {
-    const data = join(unpacked(version), 'data'),
+    const data = join(unpacked(archive), 'data'),
       { ready, server } = await emptyServer(t, data),
       before = await api(ready, 'workshops');
     assert.deepEqual(before.workspaces, [{ id: 'default', name: '' }]);
@@ -96,9 +90,9 @@ for (const { version, expected } of releases.filter((one) => !one.expected.meeti
     assert.equal(await checkpoint.text(), expected.checkpoint);
   });
 
-for (const { version, expected } of releases.filter((one) => one.expected.tied_day))
+for (const { version, archive, expected } of releases.filter((one) => one.expected.tied_day))
   test(`the workshop files of ${version}`, async (t) => {
-    const path = unpacked(version),
+    const path = unpacked(archive),
       [first, second] = await Promise.all([emptyServer(t), emptyServer(t)]),
       opened = ({ ready }, name, options) => open(ready, readFileSync(join(path, `${name}.sawt`)), options);
     for (const name of ['whole', 'cards', 'survey']) assert.equal((await opened(first, name)).outcome, 'added');

@@ -4,6 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { gzipSync } from 'node:zlib';
 
 import { admin } from '../support/http.mjs';
 import { scratchFolder } from '../support/program.mjs';
@@ -77,6 +78,6 @@ writeFileSync(join(path, 'assembly.sawt'), await save(server.ready, expected.str
 for (const name of PLANNING_WORKSHOPS)
   writeFileSync(join(path, `${name}.sawt`), await save(server.ready, expected.planning[name].code));
 await server.end('SIGTERM');
-writeFileSync(beside('.json'), `${JSON.stringify(expected, null, 2)}\n`);
+writeFileSync(beside('.json.gz'), gzipSync(`${JSON.stringify(expected, null, 2)}\n`));
 const members = ['data', ...readdirSync(path).filter((name) => name.endsWith('.sawt'))];
 execFileSync('tar', ['-czf', beside('.tar.gz'), '--owner=0', '--group=0', '--numeric-owner', '-C', path, ...members]);
