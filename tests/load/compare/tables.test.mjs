@@ -38,13 +38,11 @@ test('a missed target and memory that shrinks are valid measurements', () => {
 test('a partial run renews only its own rows of the manual', () => {
   const table = (...rows) => ['| Row |', '| --- |', ...rows].join('\n'),
     page = (rows, sources) => `Text\n<!-- t: begin -->\n\n${rows}\n\n${sources}\n\n<!-- t: end -->\n`,
-    old = page(table('| 2 | a |', '| 2 | b |', '| 10 | c |'), '- first\n- Row 2: second'),
-    all = table('| 2 | d |', '| 10 | e |');
-  assert.equal(
-    withRows(old, 't', table('| 2 | d |'), 'third'),
-    page(table('| 2 | d |', '| 10 | c |'), '- first\n- Row 2: third'),
-  );
-  assert.equal(withRows(old, 't', all, 'third'), page(all, '- third'));
+    old = page(table('| 1 | a |', '| 2 | b |', '| 2 | c |', '| 3 | d |'), '- Rows 1-3: first'),
+    partly = withRows(old, 't', table('| 2 | e |'), 'second'),
+    all = table('| 1 | f |', '| 2 | g |', '| 3 | h |');
+  assert.equal(partly, page(table('| 1 | a |', '| 2 | e |', '| 3 | d |'), '- Rows 1, 3: first\n- Row 2: second'));
+  assert.equal(withRows(partly, 't', all, 'third'), page(all, '- Rows 1-3: third'));
 });
 
 test('a ratio is printed with the figure behind it', () => {
