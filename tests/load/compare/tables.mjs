@@ -24,6 +24,15 @@ export function short(value) {
   });
 }
 
+/** Like short, but never rounds a value onto a limit that it misses. @param {number | null} value @param {number[]} limits @param {(limit: number, value: number) => boolean} holds */
+function shortAgainst(value, limits, holds) {
+  const text = short(value),
+    rounded = Number(text.replaceAll(',', ''));
+  if (!limits.some((limit) => holds(limit, rounded) && !holds(limit, value))) return text;
+  const last_digit = 10 ** -(text.split('.')[1]?.length ?? 0);
+  return short(rounded + Math.sign(value - rounded) * last_digit);
+}
+
 /** The first `words` columns hold words, which stand left. */
 export const table = (head, rows, words = 1) =>
   [head, head.map((_, i) => (i < words ? '---' : '---:')), ...rows]
@@ -82,7 +91,9 @@ export function judged(goals, rounds) {
         { absolute } = measure,
         beside = absolute ? `(${short(median(inEachRound(absolute)))} ${absolute.unit})` : '';
       const value = median(values),
-        holds = (limit) => value !== null && (measure.most === undefined ? value >= limit : value <= limit);
+        holds = (limit, one = value) => one !== null && (measure.most === undefined ? one >= limit : one <= limit),
+        limits = [measure.most ?? measure.least, measure.aim].filter((limit) => limit !== undefined),
+        shown = (one) => shortAgainst(one, limits, holds);
       // What failed in one round has failed, and of what must never happen no round may have any.
       const reached =
         holds(measure.most ?? measure.least) &&
@@ -93,8 +104,8 @@ export function judged(goals, rounds) {
         String(row),
         measure.name ? `${what}: ${measure.name}` : what,
         bound(measure, measure.most ?? measure.least),
-        `${short(value)} ${measure.unit} ${beside}`.trim(),
-        values.map(short).join(' '),
+        `${shown(value)} ${measure.unit} ${beside}`.trim(),
+        values.map(shown).join(' '),
         verdict,
         measure.aim === undefined
           ? ''

@@ -45,6 +45,28 @@ test('a partial run renews only its own rows of the manual', () => {
   assert.equal(withRows(partly, 't', all, 'third'), page(all, '- Rows 1-3: third'));
 });
 
+/** The median and the result of a measure with these values in its rounds. */
+function printed(measure, ...values) {
+  const goal = {
+      row: 1,
+      what: '',
+      cells: [{ id: 'a' }],
+      measures: [{ unit: '', of: ([one]) => one.value, ...measure }],
+    },
+    [{ cells }] = judged(
+      [goal],
+      values.map((value) => new Map([['a', { value }]])),
+    );
+  return `${cells[3]} ${cells[5]}`;
+}
+
+test('a figure is never rounded onto a target that it misses', () => {
+  assert.equal(printed({ least: 0.8 }, 0.798), '0.79 **missed**');
+  assert.equal(printed({ least: 0.8 }, 0.802), '0.80 met');
+  assert.equal(printed({ most: 100 }, 100.2), '101 **missed**');
+  assert.equal(printed({ most: 1, aim: 0.85 }, 0.852), '0.86 met');
+});
+
 test('a ratio is printed with the figure behind it', () => {
   const absolute = { unit: 'ms', of: ([{ ms }]) => ms },
     measures = [{ unit: 'x', of: ([{ ms }]) => ms / 100, absolute, most: 1 }],
