@@ -118,45 +118,6 @@ pictures() {
 }
 
 bench() {
-    if [ "${1:-}" = growth ]; then
-        SAWT_LIBRARY=${SAWT_LIBRARY:-no} build release sawt generate_workshops
-        exec node tests/bench/growth.mjs "${@:2}"
-    fi
-    if [ "${1:-}" = vote-log ]; then
-        SAWT_LIBRARY=${SAWT_LIBRARY:-no} build release sawt generate_workshops
-        exec node tests/bench/vote_log.mjs "${@:2}"
-    fi
-    if [ "${1:-}" = sorting ]; then
-        SAWT_LIBRARY=${SAWT_LIBRARY:-no} build release sawt
-        exec node tests/bench/sorting.mjs "${@:2}"
-    fi
-    if [[ ${1:-} =~ ^(audience|history|import|strategy)$ ]]; then
-        SAWT_LIBRARY=${SAWT_LIBRARY:-no} build release sawt
-        exec node "tests/bench/$1.mjs" "${@:2}"
-    fi
-    if [ "${1:-}" = workshops ]; then
-        install_missing postgresql
-        SAWT_LIBRARY=${SAWT_LIBRARY:-no} build release sawt
-        exec node tests/bench/many_workshops.mjs "${@:2}"
-    fi
-    if [ "${1:-}" = programme ]; then
-        install_chromium
-        npm_packages all
-        SAWT_LIBRARY=${SAWT_LIBRARY:-no} build release sawt generate_workshops
-        exec node tests/bench/programme.mjs "${@:2}"
-    fi
-    if [ "${1:-}" = verify ]; then
-        install_chromium
-        npm_packages all
-        SAWT_LIBRARY=${SAWT_LIBRARY:-no} build release sawt
-        exec node tests/bench/verify.mjs "${@:2}"
-    fi
-    if [ "${1:-}" = phone ]; then
-        install_chromium
-        npm_packages all
-        SAWT_LIBRARY=${SAWT_LIBRARY:-no} build release sawt
-        exec node tests/bench/first_ballot.mjs "${@:2}"
-    fi
     local word parts='' programs=(sawt sawt-load raw-server)
     for word; do
         [[ $word != --* ]] || break
@@ -164,7 +125,11 @@ bench() {
     done
     install_missing "${build_packages[@]}"
     npm_packages all
-    [[ $parts =~ ^(\ (compare|headline|servers))+$ ]] || install_chromium
+    if [[ ! $parts =~ ^(\ (compare|headline|servers))+$ ]]; then
+        install_chromium
+        install_missing postgresql
+        programs+=(generate_workshops)
+    fi
     if [[ -z $parts || $* =~ servers|quick ]]; then
         unpack_peers
         npm_packages build tests/load/compare

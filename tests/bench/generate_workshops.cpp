@@ -1,10 +1,9 @@
-// Fills a new data folder with finished sample workshops, for growth.mjs and programme.mjs:
+// Fills a new data folder with finished sample workshops, for growth.mjs:
 //
-//   generate_workshops FOLDER WORKSHOPS VOTERS VOTES [ideas | merged-ideas | projects]
+//   generate_workshops FOLDER WORKSHOPS VOTERS VOTES [ideas | merged-ideas]
 //
 // The votes are dot votes with five options in Arabic and English. With `ideas`, every voter writes one idea in each
-// vote instead; with `merged-ideas`, the facilitator then merges them in threes. With `projects`, five working groups
-// then write two projects each. Join codes count up from 100001.
+// vote instead; with `merged-ideas`, the facilitator then merges them in threes. Join codes count up from 100001.
 #include "server/core/identity.hpp"
 #include "server/log/sqlite_log.hpp"
 
@@ -29,7 +28,6 @@ struct workshop_size {
     std::size_t votes = 0;
     bool has_ideas = false;
     bool has_merges = false;
-    bool has_projects = false;
 };
 
 std::string vote_id(std::size_t vote) { return "vote-" + std::to_string(vote); }
@@ -53,12 +51,6 @@ json sample_agenda(const workshop_size& size) {
         }
         agenda["items"].push_back(std::move(item));
     }
-    if (!size.has_projects) return agenda;
-    json groups{{"id", vote_id(size.votes)}, {"kind", "vote"}, {"method", "sheets"}, {"title", "Sample projects"},
-        {"params", {{"each", 2}, {"costs", {10'000, 50'000, 250'000}}, {"money", "EUR"}}}};
-    for (std::size_t table = 1; table <= option_count; ++table)
-        groups["options"].push_back({{"id", std::to_string(table)}, {"text", "Sample theme " + std::to_string(table)}});
-    agenda["items"].push_back(std::move(groups));
     return agenda;
 }
 
@@ -75,7 +67,6 @@ public:
         for (std::size_t voter = 0; voter < size_.voters; ++voter)
             add(participant_joined{opaque_id(std::to_string(voter)), group_ids.at(voter % group_ids.size())});
         for (std::size_t vote = 0; vote < size_.votes; ++vote) write_vote(vote);
-        if (size_.has_projects) write_projects();
         flush();
     }
 
@@ -97,20 +88,6 @@ private:
             merge.texts = {idea_of(voter), idea_of(voter + 1), idea_of(voter + 2)};
             add(std::move(merge));
         }
-    }
-
-    void write_projects() {
-        add(command(deed::open, size_.votes));
-        for (std::size_t table = 1; table <= option_count; ++table) {
-            const json project{{"what", "A sample project of working group " + std::to_string(table)},
-                {"lead", "Sample chamber"}, {"step", "Ask for three quotes"}, {"cost", "b"},
-                {"by", "2027-0" + std::to_string(table)}};
-            const json ballot{{"table", std::to_string(table)}, {"after", 0}, {"sheets", {project, project}}};
-            add(ballot_cast{
-                next_id(), vote_id(size_.votes), 1, voter_of_table(std::to_string(table)), "", "phone", ballot.dump()});
-        }
-        add(command(deed::close, size_.votes));
-        add(command(deed::reveal, size_.votes));
     }
 
     act command(deed what, std::size_t vote) {
@@ -146,10 +123,9 @@ private:
 
 int main(int argc, char** argv) try {
     const std::vector<std::string> words(argv, std::next(argv, argc));
-    if (words.size() < 5)
-        throw std::invalid_argument("usage: FOLDER WORKSHOPS VOTERS VOTES [ideas | merged-ideas | projects]");
-    const workshop_size size{std::stoul(words[3]), std::stoul(words[4]), words.back().ends_with("ideas"),
-        words.back() == "merged-ideas", words.back() == "projects"};
+    if (words.size() < 5) throw std::invalid_argument("usage: FOLDER WORKSHOPS VOTERS VOTES [ideas | merged-ideas]");
+    const workshop_size size{
+        std::stoul(words[3]), std::stoul(words[4]), words.back().ends_with("ideas"), words.back() == "merged-ideas"};
     const auto opened = log::open_sqlite_log(words[1], log::access::write);
     if (const auto* why = std::get_if<log::open_problem>(&opened)) throw std::runtime_error(why->text);
     for (std::size_t number = 1; number <= std::stoul(words[2]); ++number)

@@ -1,22 +1,15 @@
-// 200 workshops of 50 phones vote at once while one of them downloads its documents, in turn with one workshop of 10,000 phones.
-// Each has a projector and a console. Prints a Markdown table, and fails only if a ballot is lost.
-//
-//   ./dev bench workshops [ROUNDS [sqlite | postgresql]]
+// How long receipts take when the same number of phones vote in one workshop or in many. Each workshop has a projector and a console.
 
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-import { Databases } from '../nodes/databases.mjs';
-import { startNodes, stopNodes } from '../nodes/nodes.mjs';
+import { LostBallots } from '../load/compare/losses.mjs';
 import { admin, call } from '../support/http.mjs';
 import { random } from '../support/random.mjs';
 import { Server } from '../support/server.mjs';
 import { join, joinPhones, voteOnce } from './crowd.mjs';
 
-const PHONES = 10_000;
-const WORKSHOPS = 200;
 const SECONDS = 20;
-const RATIO_MAX = 2;
 
 const named = (prefix, length) => Array.from({ length }, (_, i) => `${prefix}${i}`);
 const groups = named('group', 7);
@@ -34,14 +27,14 @@ const ballotOf = (i) => ({ points: { [options[i % 3]]: 3, [options[3 + (i % 7)]]
 const percentile = (values, share) => [...values].sort((a, b) => a - b)[Math.floor(values.length * share)];
 
 const stores = {
-  sqlite: { title: 'SQLite', start: () => Server.start(null) },
-  postgresql: {
-    title: 'PostgreSQL',
-    async start() {
-      const databases = await Databases.start({ servers: 1, measured: true }),
-        nodes = await startNodes(databases, 1, { agenda, words: ['--one-copy'] });
-      return { ready: nodes[0].ready, stop: () => stopNodes(nodes).then(() => databases.stop()) };
-    },
+  SQLite: () => Server.start(null),
+  async PostgreSQL() {
+    // These modules need PostgreSQL to be installed, which the rest of the benchmark does not.
+    const { Databases } = await import('../nodes/databases.mjs'),
+      { startNodes, stopNodes } = await import('../nodes/nodes.mjs');
+    const databases = await Databases.start({ servers: 1, measured: true }),
+      nodes = await startNodes(databases, 1, { agenda, words: ['--one-copy'] });
+    return { ready: nodes[0].ready, stop: () => stopNodes(nodes).then(() => databases.stop()) };
   },
 };
 
@@ -70,12 +63,16 @@ async function download(workshop) {
   }
 }
 
-/** @returns {Promise<number>} the receipts' p99 in milliseconds */
-async function measure(store, count) {
-  const server = await store.start(),
+/**
+ * Of several workshops, one also downloads its documents.
+ * @param {keyof typeof stores} store @param {number} count of workshops @param {number} size phones in each
+ * @returns {Promise<{ms: number}>} the receipts' p99
+ */
+export async function votingWorkshops(store, count, size) {
+  const server = await stores[store](),
     workshops = [];
   try {
-    while (workshops.length < count) workshops.push(await openWorkshop(server.ready, PHONES / count, workshops.length));
+    while (workshops.length < count) workshops.push(await openWorkshop(server.ready, size, workshops.length));
     const turns = workshops.flatMap(({ phones }) => phones.map((phone) => ({ phone, at: random() }))),
       shuffled = turns.sort((a, b) => a.at - b.at).map(({ phone }) => phone);
     await sleep(1000); // every phone has the open vote
@@ -86,34 +83,12 @@ async function measure(store, count) {
     for (const workshop of workshops) {
       const organiser = await join(workshop, { role: 'organiser', key: workshop.keys.organiser });
       organiser.close();
-      assert.equal((await organiser.welcomed).workshop.items[0].rounds[0].ballots, PHONES / count);
+      const { ballots } = (await organiser.welcomed).workshop.items[0].rounds[0];
+      if (ballots !== size) throw new LostBallots(`a workshop counted ${ballots} of ${size}`);
     }
-    return percentile(times, 0.99);
+    return { ms: percentile(times, 0.99) };
   } finally {
     for (const client of workshops.flatMap(({ phones, screens }) => [...phones, ...screens])) client.close();
     await server.stop();
   }
-}
-
-const [rounds = '3', only] = process.argv.slice(2);
-assert.ok(Number(rounds) > 0 && (!only || stores[only]), 'use ./dev bench workshops [ROUNDS [sqlite | postgresql]]');
-console.log(`| Storage | Target | Ratio at p99 | Each round | ${WORKSHOPS} workshops | One workshop | Result |`);
-console.log('| --- | ---: | ---: | ---: | ---: | ---: | --- |');
-for (const store of only ? [stores[only]] : Object.values(stores)) {
-  const [many, one] = [[], []];
-  while (many.length < Number(rounds)) {
-    many.push(await measure(store, WORKSHOPS));
-    one.push(await measure(store, 1));
-  }
-  const ratios = many.map((ms, round) => ms / one[round]),
-    ratio = percentile(ratios, 0.5),
-    cells = [
-      store.title,
-      `≤ ${RATIO_MAX} x`,
-      `${ratio.toFixed(2)} x`,
-      ratios.map((each) => each.toFixed(2)).join(' '),
-      ...[many, one].map((times) => `${percentile(times, 0.5).toFixed(1)} ms`),
-      ratio <= RATIO_MAX ? 'met' : 'missed',
-    ];
-  console.log(`| ${cells.join(' | ')} |`);
 }

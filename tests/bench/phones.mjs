@@ -10,14 +10,14 @@ let messages = 0;
 
 export const ballot = (i) => ({ type: 'cast', item: 'v', round: 1, ballot: { choice: 'abcde'[(i * i) % 5] } });
 
-/** Resolves after the welcome. `send` gives the receipt or refusal; `request` throws on a refusal. */
+/** Resolves after the welcome. `request` gives the receipt, and throws on a refusal. */
 export async function connect(url, hello) {
   const socket = new WebSocket(url, 'sawt.1', { skipUTF8Validation: true, perMessageDeflate: false }),
     waiting = new Map();
   await once(socket, 'open');
   socket.send(JSON.stringify({ type: 'hello', role: 'voter', compact: true, ...hello }));
   const [welcome] = await once(socket, 'message');
-  if (!welcome.includes('"welcome"') || (hello.card && welcome.includes('needs_card'))) throw new Error(`${welcome}`);
+  if (!welcome.includes('"welcome"')) throw new Error(`${welcome}`);
   socket.on('error', () => {}); // the server is killed at the end
   socket.on('message', (data) => {
     if (data.toString('latin1', 0, 11) !== '{"type":"re') return;
@@ -36,7 +36,7 @@ export async function connect(url, hello) {
     if (answer.type !== 'receipt') throw new Error(JSON.stringify(answer));
     return answer;
   };
-  return { send, request, close: () => socket.close() };
+  return { request, close: () => socket.close() };
 }
 
 /** 200 at a time. */

@@ -1,5 +1,4 @@
-// How the time of Verify now grows with the ballots, and how long the page is held up meanwhile: ./dev bench verify [VOTERS [ROUNDS]].
-// Two workshops, one with ten times the voters of the other, are verified in turn in Chromium. Prints a Markdown table.
+// How long Verify now takes in Chromium, and how long the page is held up meanwhile.
 
 import assert from 'node:assert/strict';
 
@@ -9,9 +8,6 @@ import { agendaOf } from '../support/agenda.mjs';
 import { connect, Facilitator } from '../support/client.mjs';
 import { Server } from '../support/server.mjs';
 
-const [voters = 2000, rounds = 5] = process.argv.slice(2).map(Number);
-const RATIO_MAX = 12;
-const PAUSE_MAX_MS = 100;
 const PHONES_AT_ONCE = 100;
 const IDS = [...'abcdefgh'];
 const GROUPS = ['north', 'south', 'east'];
@@ -88,38 +84,29 @@ function timeVerification() {
   });
 }
 
-const median = (values) => [...values].sort((a, b) => a - b)[values.length >> 1];
-
-const servers = [],
-  pages = {},
-  browser = await launch('chromium'),
-  times = { small: [], large: [] };
-try {
-  for (const [name, size] of Object.entries({ small: voters, large: 10 * voters })) {
-    const server = await Server.start(sampleAgenda());
-    servers.push(server);
-    await holdVotes(server, size);
-    const records = await Records.open(await browser.context(), server);
-    await records.seesRounds(Object.keys(VOTES).length);
-    pages[name] = records.page;
+/** A stopped server whose data folder has seven closed votes. @param {number} voters */
+export async function serverWithVotes(voters) {
+  const server = await Server.start(sampleAgenda());
+  try {
+    await holdVotes(server, voters);
+  } finally {
+    await server.kill();
   }
-  for (let round = 0; round < rounds; round++)
-    for (const name of Object.keys(times)) times[name].push(await pages[name].eval(timeVerification));
-} finally {
-  await browser.close();
-  for (const server of servers) await server.stop();
+  return server;
 }
 
-const all = Object.values(times).flat(),
-  ratio = median(times.large.map(({ ms }, at) => ms / times.small[at].ms)),
-  pause = Math.max(...all.map((one) => one.pause)),
-  [small, large] = Object.values(times).map((runs) =>
-    Math.round(median(runs.map(({ ms }) => ms))).toLocaleString('en'),
-  ),
-  ballots = (size) => (size * Object.keys(VOTES).length).toLocaleString('en');
-if (all.some(({ status }) => status !== 'right')) throw new Error('Verify now did not accept the sample logs');
-console.log(`| Measure | Required | Result |
-| --- | ---: | ---: |
-| ${ballots(10 * voters)} ballots (${large} ms) against ${ballots(voters)} (${small} ms) | ≤ ${RATIO_MAX} x | ${ratio.toFixed(2)} x |
-| The page's longest pause, in any run | ≤ ${PAUSE_MAX_MS} ms | ${Math.round(pause)} ms |`);
-process.exitCode = ratio <= RATIO_MAX && pause <= PAUSE_MAX_MS ? 0 : 1;
+/** @param {Server} server from serverWithVotes @returns {Promise<{ms: number, pause: number}>} */
+export async function verifyNow(server) {
+  const browser = await launch('chromium');
+  try {
+    await server.restart();
+    const records = await Records.open(await browser.context(), server);
+    await records.seesRounds(Object.keys(VOTES).length);
+    const { status, ...times } = await records.page.eval(timeVerification);
+    assert.equal(status, 'right', 'Verify now did not accept the sample log');
+    return times;
+  } finally {
+    await browser.close();
+    await server.kill();
+  }
+}

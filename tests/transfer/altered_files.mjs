@@ -1,7 +1,5 @@
 // Workshop files with other members than they were saved with.
 
-import { randomBytes } from 'node:crypto';
-
 import { hashOf, jpeg } from '../images/jpeg.mjs';
 import { membersOf, zipOf } from './archives.mjs';
 
@@ -15,10 +13,9 @@ export const manifestWith = (file, change) => {
   return JSON.stringify({ ...manifest, ...change(manifest) });
 };
 
-/** Random images do not compress, like real ones, but cannot be displayed. */
-export function withImages(file, count, { is_random = false } = {}) {
+export function withImages(file, count) {
   const bytes = 700 * 1024,
-    added = Array.from({ length: count }, (_, at) => (is_random ? randomBytes(bytes) : jpeg(100 + at, { bytes })));
+    added = Array.from({ length: count }, (_, at) => jpeg(100 + at, { bytes }));
   const manifest = manifestWith(file, ({ images }) => ({ images: [...images, ...added.map(hashOf)] }));
   const members = Object.fromEntries(added.map((image) => [`images/${hashOf(image)}`, image]));
   return { added, bytes: changed(file, { ...members, 'manifest.json': manifest }) };

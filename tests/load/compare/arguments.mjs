@@ -2,12 +2,14 @@
 
 import { parseArgs } from 'node:util';
 
+import { growthGoals } from '../../bench/growth.mjs';
 import { goals } from './goals.mjs';
 
 export const usage = `usage: ./dev bench [PART …] [OPTION …]; without a part, all of them run
   compare          look for a regression against the reference, in about three minutes
   headline         the strategy day's vote on priorities at full length, also against the reference
   targets          all targets; numbers such as 1 3 6-8 select rows
+  growth           only the targets for large inputs and many workshops
   servers          a broadcast, compared with other servers
   quick            one round of targets and servers
   --reference REF  a program or a commit (default: the latest release)
@@ -17,8 +19,9 @@ export const usage = `usage: ./dev bench [PART …] [OPTION …]; without a part
 
 const PARTS = ['compare', 'headline', 'targets', 'servers'];
 
-/** @param {string} word such as 3 or 6-8 */
+/** @param {string} word such as 3, 6-8 or growth */
 function goalsIn(word) {
+  if (word === 'growth') return growthGoals;
   const [, first, last = first] = word.match(/^(\d+)(?:-(\d+))?$/) ?? [],
     [from, to, highest] = [Number(first), Number(last), goals.at(-1).row];
   if (!(1 <= from && from <= to && to <= highest))

@@ -1,6 +1,7 @@
 // What Sawt's live delivery should reach. A goal names its cells; each of its measures is worked out from their figures in one round, so a ratio only
 // ever compares neighbours in time, and is judged by the median of all rounds.
 
+import { growthGoals } from '../../bench/growth.mjs';
 import { cell, fanOut } from './cells.mjs';
 import { consoleOpening, consoleTyping } from './console_editing.mjs';
 import { diskFlush } from './disk_flush.mjs';
@@ -144,7 +145,7 @@ const toProjector = (phones, most) => ({
   measures: ['p50', 'p99'].map((name) => ({ name, unit: 'ms', of: ([latency]) => latency[name], most: most[name] })),
 });
 
-/** A measure is to be at `most` or at `least` so much; `aim` would be better still. @type {{row: number, what: string, cells: object[], measures: {name: string, unit: string, of: (figures: object[]) => number, absolute?: {of: (figures: object[]) => number, unit: string}, most?: number, least?: number, aim?: number}[]}[]} */
+/** A measure is to be at `most` or at `least` so much; `aim` would be better still, and `over_rounds` replaces the median. @type {{row: number, what: string, cells: object[], measures: {name: string, unit: string, of: (figures: object[]) => number, absolute?: {of: (figures: object[]) => number, unit: string}, most?: number, least?: number, aim?: number, over_rounds?: (values: number[]) => number}[]}[]} */
 export const goals = [
   {
     row: 1,
@@ -307,4 +308,5 @@ export const goals = [
   toProjector(1000, { p50: 50, p99: 150 }),
   ...pageGoals,
   ...(baseline ? [opening] : []),
+  ...growthGoals,
 ];

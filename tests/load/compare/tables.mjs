@@ -90,7 +90,7 @@ export function judged(goals, rounds) {
       const values = inEachRound(measure),
         { absolute } = measure,
         beside = absolute ? `(${short(median(inEachRound(absolute)))} ${absolute.unit})` : '';
-      const value = median(values),
+      const value = (measure.over_rounds ?? median)(values),
         holds = (limit, one = value) => one !== null && (measure.most === undefined ? one >= limit : one <= limit),
         limits = [measure.most ?? measure.least, measure.aim].filter((limit) => limit !== undefined),
         shown = (one) => shortAgainst(one, limits, holds);

@@ -67,6 +67,11 @@ test('a figure is never rounded onto a target that it misses', () => {
   assert.equal(printed({ most: 1, aim: 0.85 }, 0.852), '0.86 met');
 });
 
+test('one long pause of Verify now misses its target', () => {
+  const { most, over_rounds } = goals.flatMap(({ measures }) => measures).find(({ name }) => name.includes('pause'));
+  assert.equal(printed({ most, over_rounds }, 50, 120, 60), '120 **missed**');
+});
+
 test('a ratio is printed with the figure behind it', () => {
   const absolute = { unit: 'ms', of: ([{ ms }]) => ms },
     measures = [{ unit: 'x', of: ([{ ms }]) => ms / 100, absolute, most: 1 }],
