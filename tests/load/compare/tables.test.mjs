@@ -38,13 +38,38 @@ test('a missed target and memory that shrinks are valid measurements', () => {
 test('a partial run renews only its own rows of the manual', () => {
   const table = (...rows) => ['| Row |', '| --- |', ...rows].join('\n'),
     page = (rows, sources) => `Text\n<!-- t: begin -->\n\n${rows}\n\n${sources}\n\n<!-- t: end -->\n`,
-    old = page(table('| 2 | a |', '| 2 | b |', '| 10 | c |'), '- first\n- Row 2: second'),
-    all = table('| 2 | d |', '| 10 | e |');
-  assert.equal(
-    withRows(old, 't', table('| 2 | d |'), 'third'),
-    page(table('| 2 | d |', '| 10 | c |'), '- first\n- Row 2: third'),
-  );
-  assert.equal(withRows(old, 't', all, 'third'), page(all, '- third'));
+    old = page(table('| 1 | a |', '| 2 | b |', '| 2 | c |', '| 3 | d |'), '- Rows 1-3: first'),
+    partly = withRows(old, 't', table('| 2 | e |'), 'second'),
+    all = table('| 1 | f |', '| 2 | g |', '| 3 | h |');
+  assert.equal(partly, page(table('| 1 | a |', '| 2 | e |', '| 3 | d |'), '- Rows 1, 3: first\n- Row 2: second'));
+  assert.equal(withRows(partly, 't', all, 'third'), page(all, '- Rows 1-3: third'));
+});
+
+/** The median and the result of a measure with these values in its rounds. */
+function printed(measure, ...values) {
+  const goal = {
+      row: 1,
+      what: '',
+      cells: [{ id: 'a' }],
+      measures: [{ unit: '', of: ([one]) => one.value, ...measure }],
+    },
+    [{ cells }] = judged(
+      [goal],
+      values.map((value) => new Map([['a', { value }]])),
+    );
+  return `${cells[3]} ${cells[5]}`;
+}
+
+test('a figure is never rounded onto a target that it misses', () => {
+  assert.equal(printed({ least: 0.8 }, 0.798), '0.79 **missed**');
+  assert.equal(printed({ least: 0.8 }, 0.802), '0.80 met');
+  assert.equal(printed({ most: 100 }, 100.2), '101 **missed**');
+  assert.equal(printed({ most: 1, aim: 0.85 }, 0.852), '0.86 met');
+});
+
+test('one long pause of Verify now misses its target', () => {
+  const { most, over_rounds } = goals.flatMap(({ measures }) => measures).find(({ name }) => name.includes('pause'));
+  assert.equal(printed({ most, over_rounds }, 50, 120, 60), '120 **missed**');
 });
 
 test('a ratio is printed with the figure behind it', () => {
