@@ -38,7 +38,7 @@ const named = process.argv.slice(2);
 const changed = [];
 
 for (const meeting of meetings.filter(({ name }) => named.length === 0 || named.includes(name)))
-  test(`the documents of ${meeting.name} can be made`, async (t) => {
+  test(`the documents of ${meeting.name} can be made`, { long: meeting.long }, async (t) => {
     const { name } = meeting;
     if (meetingNames.includes(name)) assertRecorded(name);
     write(join(top, actual, name), await outputsOf(t, meeting, mkdtempSync(join(scratch.path, 'meeting-'))));

@@ -94,7 +94,7 @@ test('a file that is not a complete JPEG within the limits is refused, and nothi
   await assertLacks(workshop, small);
 });
 
-test('a workshop holds 100 MB of images, and serves them all through a smaller cache', async (t) => {
+test('a workshop holds 100 MB of images, and serves them all through a smaller cache', { long: true }, async (t) => {
   const { ready, workshop } = await served(t, { words: ['--log', 'memory'] }),
     large = (seed) => jpeg(seed, { width: 8, height: 8, bytes: 700_000 }),
     all = Array.from({ length: 142 }, (_, seed) => large(seed));
@@ -105,7 +105,7 @@ test('a workshop holds 100 MB of images, and serves them all through a smaller c
   await assertServes(workshop, ...all.slice(0, 60), all[0]);
 });
 
-test('an upload does not read the images that are already stored', async (t) => {
+test('an upload does not read the images that are already stored', { long: true }, async (t) => {
   const { server, workshop } = await served(t),
     reads = () => Number(/^syscr: (\d+)/m.exec(readFileSync(`/proc/${server.child.pid}/io`, 'utf8'))[1]),
     images = (from, count) =>
@@ -120,7 +120,7 @@ test('an upload does not read the images that are already stored', async (t) => 
   assert.ok(count < 20 * 10, `${count} reads for 20 uploads`);
 });
 
-test('a full disk is named as the cause, leaves no half of a copy, and passes', async (t) => {
+test('a full disk is named as the cause, leaves no half of a copy, and passes', { long: true }, async (t) => {
   const { ready, workshop, shim } = await served(t, { with_shim: true });
   shim.fail('ENOSPC');
   const answer = await post(workshop, page),
@@ -168,7 +168,7 @@ test('a copy and a rehearsal get the images that they use, and keep them when th
   }
 });
 
-test('a copy that was killed halfway is completed when its request is repeated', async (t) => {
+test('a copy that was killed halfway is completed when its request is repeated', { long: true }, async (t) => {
   const { data, server, ready, workshop, shim } = await served(t, { with_shim: true }),
     request = { copy: workshop.code, id: 'second-copy' };
   await upload(workshop, ...used);

@@ -17,28 +17,32 @@ const filesIn = (folder) =>
     JSON.parse(readFileSync(new URL(folder + name, import.meta.url), 'utf8')),
   ]);
 
-test('download, upload and download give the same workshop for every method and template, with edits', async (t) => {
-  const methods = filesIn('../counting/agendas/');
-  assert.equal(methods.length, 27);
-  let running;
-  for (const [index, [name, file]] of [...methods, ...filesIn('../../server/agendas/')].entries()) {
-    // A server limits how many different join codes one address may try.
-    if (index % 20 === 0) running = await server(t, null);
-    const original = await create(running.ready, file);
-    const console = await facilitator(t, original);
-    const results = file.settings?.self_paced ? 'hidden' : 'live';
-    await console.act('add', { what: poll('added', { results, batch: 3, seconds: 30, then: 'close' }) });
-    await console.act('move', { item: 'added' });
-    await console.act('amend', { item: file.items[0].id, text: { en: 'Edited', ar: 'معدّل' } });
-    await console.act('agenda', { what: { letterhead: { host: 'Chamber', signs: ['Chair'] } } });
-    const first = await readJson(original, 'agenda.json');
-    const copy = await create(running.ready, first);
-    assert.deepEqual(await readJson(copy, 'agenda.json'), first, name);
-    // What the console is told does not pass through the code that writes the file.
-    const seen = async (workshop) => ({ ...(await facilitator(t, workshop)).welcome.workshop, code: null });
-    assert.deepEqual(await seen(copy), await seen(original), name);
-  }
-});
+test(
+  'download, upload and download give the same workshop for every method and template, with edits',
+  { long: true },
+  async (t) => {
+    const methods = filesIn('../counting/agendas/');
+    assert.equal(methods.length, 27);
+    let running;
+    for (const [index, [name, file]] of [...methods, ...filesIn('../../server/agendas/')].entries()) {
+      // A server limits how many different join codes one address may try.
+      if (index % 20 === 0) running = await server(t, null);
+      const original = await create(running.ready, file);
+      const console = await facilitator(t, original);
+      const results = file.settings?.self_paced ? 'hidden' : 'live';
+      await console.act('add', { what: poll('added', { results, batch: 3, seconds: 30, then: 'close' }) });
+      await console.act('move', { item: 'added' });
+      await console.act('amend', { item: file.items[0].id, text: { en: 'Edited', ar: 'معدّل' } });
+      await console.act('agenda', { what: { letterhead: { host: 'Chamber', signs: ['Chair'] } } });
+      const first = await readJson(original, 'agenda.json');
+      const copy = await create(running.ready, first);
+      assert.deepEqual(await readJson(copy, 'agenda.json'), first, name);
+      // What the console is told does not pass through the code that writes the file.
+      const seen = async (workshop) => ({ ...(await facilitator(t, workshop)).welcome.workshop, code: null });
+      assert.deepEqual(await seen(copy), await seen(original), name);
+    }
+  },
+);
 
 /** Ideas that were written, carried into a budget vote beside one prepared option, and from there into a run-off. */
 async function finishedDay(t) {

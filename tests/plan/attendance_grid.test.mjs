@@ -14,6 +14,7 @@ import { sceneOf } from '../../web/stage/scene.js';
 import { htmlText } from '../documents/html_text.mjs';
 import { slidesText, wordText } from '../documents/office_text.mjs';
 import { agendaOf, poll } from '../support/agenda.mjs';
+import { isShort } from '../support/long_cases.mjs';
 import { assertRecountAgrees } from '../support/piles.mjs';
 import { Server } from '../support/server.mjs';
 import { until } from '../support/until.mjs';
@@ -114,7 +115,7 @@ async function hold(ready, situation) {
   }
 }
 
-const cases = model.CASES.filter((_, at) => process.env.SAWT_SHORT !== '1' || at % 7 === 0);
+const cases = model.CASES.filter((_, at) => !isShort || at % 7 === 0);
 
 test(`screens and documents give the model's numbers in ${cases.length} cases`, async () => {
   const failures = [];

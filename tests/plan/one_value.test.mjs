@@ -62,7 +62,7 @@ const ballotsBy = (check) => [
 ];
 
 for (const seed of SEEDS)
-  test(`all outputs agree on the people and the money (seed ${seed})`, async (t) => {
+  test(`all outputs agree on the people and the money (seed ${seed})`, { long: seed !== SEEDS[0] }, async (t) => {
     const cast = castOf(seed),
       day = await holdDay(t, cast);
     const documents = await documentsOf(day),

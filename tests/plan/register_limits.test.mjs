@@ -150,7 +150,7 @@ test('future dates, conflicts, and the order of versions and reports', async (t)
     for (const route of routes.split(' ')) assert.equal((await call(running, route)).status, status, route);
 });
 
-test('the numbers of rows, keys and projects', async (t) => {
+test('the numbers of rows, keys and projects', { long: true }, async (t) => {
   const { acceptsAll, refuses } = await workshop(t),
     dayOf = (at) => new Date(Date.UTC(2020, 0, 1 + at)).toISOString().slice(0, 10),
     objective = 'objective/priorities/energy';
@@ -174,7 +174,7 @@ test('the numbers of rows, keys and projects', async (t) => {
   await assertLimit(100, (at) => changesOf({ subject: `added-${at}` }, { included: 'on', objective }));
 });
 
-test('the numbers of versions and reports', async (t) => {
+test('the numbers of versions and reports', { long: true }, async (t) => {
   const { accepts, refuses } = await workshop(t);
   for (const [limit, make] of [
     [50, approval],
@@ -185,7 +185,7 @@ test('the numbers of versions and reports', async (t) => {
   }
 });
 
-test('100,000 changes', async (t) => {
+test('100,000 changes', { long: true }, async (t) => {
   const { acceptsAll, refuses } = await workshop(t);
   await acceptsAll(times(100_000, (at) => ({ ...strategy, field: 'slide', key: `s${at % 500}`, value: 'off' })));
   await refuses(setting(strategy, { vision: 'One more' }), /100,000/);

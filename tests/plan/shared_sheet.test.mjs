@@ -79,7 +79,7 @@ class Phone {
 }
 
 for (const seed of [1, 2, 3])
-  test(`no acknowledged word is lost or replaced (seed ${seed})`, async (t) => {
+  test(`no acknowledged word is lost or replaced (seed ${seed})`, { long: seed > 1 }, async (t) => {
     const server = await Server.start(agenda);
     t.after(() => server.stop());
     const desk = (...acts) =>

@@ -74,13 +74,13 @@ for (const [room, first] of [
   ['a favourite', 14],
   ['a tie', 10],
 ]) {
-  test(`quick poll with ${room}: nothing is decided`, async (t) => {
+  test(`quick poll with ${room}: nothing is decided`, { long: room === 'a tie' }, async (t) => {
     const day = await open(t, 'quick-poll');
     await day.holds('poll', [...times(first, { choice: 'contacts' }), ...times(20 - first, { choice: 'ideas' })]);
     await assertDocuments(day, { say: /20 of 20|,20,20,/, never: DECIDED });
   });
 
-  test(`survey with ${room}: nothing is decided`, async (t) => {
+  test(`survey with ${room}: nothing is decided`, { long: room === 'a tie' }, async (t) => {
     const day = await open(t, 'survey');
     await day.desk.act('open', { item: 'outlook' });
     day.hall.forEach((voter, at) => voter.cast('outlook', { choice: at < first ? 'worse' : 'better' }));
@@ -96,7 +96,7 @@ test('participatory budget with a favourite: the amounts have their currency', a
   await assertDocuments(day, { say: /55,000 EUR of 100,000 EUR allocated/, never: /Undecided: / });
 });
 
-test('participatory budget with a tie: each half of the room funds its project', async (t) => {
+test('participatory budget with a tie: each half of the room funds its project', { long: true }, async (t) => {
   const day = await open(t, 'participatory-budget');
   await day.holds('budget', [...times(10, { approve: ['playground'] }), ...times(10, { approve: ['lighting'] })]);
   await assertDocuments(day, { say: /80,000 EUR of 100,000 EUR allocated/, never: /Undecided: / });
@@ -112,7 +112,7 @@ test('priorities with a favourite: the three adopted options are the objectives'
   await assertDocuments(day, { say: /Adopted: /, never: /Undecided: /, objectives });
 });
 
-test('priorities with a tie for the last place: the tied options are not objectives', async (t) => {
+test('priorities with a tie for the last place: the tied options are not objectives', { long: true }, async (t) => {
   const day = await open(t, 'prioritise');
   await day.holds('priorities', [
     ...times(14, { points: { costs: 3, training: 2 } }),
@@ -132,7 +132,7 @@ for (const [template, room, counts, adopted] of [
   ['cluster-day', 'a favourite', [6, 5, 4, 3, 2, 0], 5],
   ['cluster-day', 'a tie', [6, 5, 4, 3, 1, 1], 4],
 ])
-  test(`${template} with ${room}: the adopted ideas are the objectives`, async (t) => {
+  test(`${template} with ${room}: the adopted ideas are the objectives`, { long: room === 'a tie' }, async (t) => {
     const day = await open(t, template),
       priorities = templateOf(template).items.find(({ id }) => id === 'priorities');
     await day.holds(

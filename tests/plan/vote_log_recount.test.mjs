@@ -119,33 +119,37 @@ function checkSheet(vote, ballots, { rows, total, lead, notes }, { result, check
 }
 
 for (const is_weighted of [false, true])
-  test(`with SAWT_SEED=${seed}, ${is_weighted ? 'weighted' : 'equal'} votes recount to their results`, async (t) => {
-    assert.ok(VOTES.length >= 25);
-    const groups = Object.keys(WEIGHTS),
-      items = VOTES.map(({ method, params, ids }) => ({
-        ...{ id: method, kind: 'vote', title: method, method, options: ids.map((id) => ({ id, text: id })) },
-        params: is_weighted && method !== 'number' ? { ...params, group_weights: WEIGHTS } : params,
-      })),
-      hellos = Array.from({ length: EARLY + LATE }, (_, at) => ({ group: groups[at % 2] })),
-      day = await openWorkshop(t, items, hellos, { groups: groups.map((id) => ({ id, name: id })) });
-    for (const vote of VOTES) await hold(day, vote, EARLY + 2); // entry 1 creates the workshop
-    const [csv, sheets] = [await day.csv(), await day.sheets()],
-      { tallies } = JSON.parse(await day.file('comparison.json')),
-      { items: published } = JSON.parse(await day.file('results'));
-    for (const [at, vote] of VOTES.entries())
-      await t.test(vote.method, () => {
-        const { result } = tallies.find(({ item, round }) => item === vote.method && round === 2),
-          lines = csv.filter(({ item }) => item === vote.method),
-          official = lines.filter(({ status, type }) => status === 'official' && type === 'ballot'),
-          ballots = [...new Set(official.map(({ ballot }) => ballot))].map((number) =>
-            official.filter(({ ballot }) => ballot === number),
-          );
-        checkRecount(vote, ballots, result);
-        checkSheet(vote, ballots, tableOf(sheets[2 * at + 1]), { result, check: published[at].rounds[1].check });
-        assert.equal(tableOf(sheets[2 * at]).title, `${vote.method} · Round 1 of 2 (annulled)`);
-        for (const id of SUMS.includes(vote.method) ? vote.ids : []) {
-          const unfiltered = lines.filter((line) => line['option id'] === id).map(({ counted }) => counted);
-          assert.equal(sum(unfiltered), numberOf(result.scores[id]));
-        }
-      });
-  });
+  test(
+    `with SAWT_SEED=${seed}, ${is_weighted ? 'weighted' : 'equal'} votes recount to their results`,
+    { long: !is_weighted },
+    async (t) => {
+      assert.ok(VOTES.length >= 25);
+      const groups = Object.keys(WEIGHTS),
+        items = VOTES.map(({ method, params, ids }) => ({
+          ...{ id: method, kind: 'vote', title: method, method, options: ids.map((id) => ({ id, text: id })) },
+          params: is_weighted && method !== 'number' ? { ...params, group_weights: WEIGHTS } : params,
+        })),
+        hellos = Array.from({ length: EARLY + LATE }, (_, at) => ({ group: groups[at % 2] })),
+        day = await openWorkshop(t, items, hellos, { groups: groups.map((id) => ({ id, name: id })) });
+      for (const vote of VOTES) await hold(day, vote, EARLY + 2); // entry 1 creates the workshop
+      const [csv, sheets] = [await day.csv(), await day.sheets()],
+        { tallies } = JSON.parse(await day.file('comparison.json')),
+        { items: published } = JSON.parse(await day.file('results'));
+      for (const [at, vote] of VOTES.entries())
+        await t.test(vote.method, () => {
+          const { result } = tallies.find(({ item, round }) => item === vote.method && round === 2),
+            lines = csv.filter(({ item }) => item === vote.method),
+            official = lines.filter(({ status, type }) => status === 'official' && type === 'ballot'),
+            ballots = [...new Set(official.map(({ ballot }) => ballot))].map((number) =>
+              official.filter(({ ballot }) => ballot === number),
+            );
+          checkRecount(vote, ballots, result);
+          checkSheet(vote, ballots, tableOf(sheets[2 * at + 1]), { result, check: published[at].rounds[1].check });
+          assert.equal(tableOf(sheets[2 * at]).title, `${vote.method} · Round 1 of 2 (annulled)`);
+          for (const id of SUMS.includes(vote.method) ? vote.ids : []) {
+            const unfiltered = lines.filter((line) => line['option id'] === id).map(({ counted }) => counted);
+            assert.equal(sum(unfiltered), numberOf(result.scores[id]));
+          }
+        });
+    },
+  );

@@ -497,10 +497,14 @@ test('a whole day: every word and number of the Word file and the slides is in t
   }
 });
 
-test('so it is with sixty participants in seven groups, five objectives and twelve projects', async (t) => {
-  const plan = await filesHold(await sampleDay(t), ['ar', 'fr']);
-  assert.deepEqual([plan.objectives.length, plan.objectives.flatMap(({ projects }) => projects).length], [5, 12]);
-});
+test(
+  'so it is with sixty participants in seven groups, five objectives and twelve projects',
+  { long: true },
+  async (t) => {
+    const plan = await filesHold(await sampleDay(t), ['ar', 'fr']);
+    assert.deepEqual([plan.objectives.length, plan.objectives.flatMap(({ projects }) => projects).length], [5, 12]);
+  },
+);
 
 test('a day that stopped after the first vote, and one on which nobody voted at all', async (t) => {
   const day = await StrategyDay.open(t);

@@ -125,7 +125,7 @@ const FILE_PROBE = {
 
 describe(`with SAWT_SEED=${seed}, two workshops look the same although they differ in`, { concurrency: true }, () => {
   for (const [index, { secrets, audiences, parts, has_cards = false, shares_template, saves_file }] of CASES.entries())
-    test(secrets.join(', '), async (t) => {
+    test(secrets.join(', '), { long: index > 1 }, async (t) => {
       const random = chances(seed * 100 + index),
         worlds = servers.map(({ port }, at) => new World(at, port, structuredClone(workshops[index]))),
         twins = new Twins(worlds, audiences, random.in(0.5));
@@ -142,7 +142,7 @@ describe(`with SAWT_SEED=${seed}, two workshops look the same although they diff
 });
 
 describe('the route table', () => {
-  test('has no route that was only refused', () => {
+  test('has no route that was only refused', { long: true }, () => {
     const refused = routes.filter((route) => mustSucceed(route) && !succeeded.has(nameOf(route))).map(nameOf);
     assert.deepEqual(refused, [], 'give these a request that succeeds, in EXAMPLES of audiences.mjs');
   });

@@ -18,7 +18,7 @@ import { assertTiedDay } from './features_0_4.mjs';
 import { assertMeeting, meetingContent } from './features_0_5.mjs';
 import { assertStrategy } from './features_0_6.mjs';
 import { assertPlanning, PLANNING_WORKSHOPS } from './features_0_7.mjs';
-import { releases } from './recorded.mjs';
+import { isIntermediate, releases } from './recorded.mjs';
 
 function unpacked(archive) {
   const { path } = scratchFolder();
@@ -27,7 +27,7 @@ function unpacked(archive) {
 }
 
 for (const { version, archive, expected } of releases)
-  test(`the data folder of ${version}`, async (t) => {
+  test(`the data folder of ${version}`, { long: isIntermediate(version) }, async (t) => {
     const server = await serve(null, join(unpacked(archive), 'data'), expected.workshop.code);
     t.after(() => server.end());
     assert.equal(server.ready.admin_key, expected.admin_key);
@@ -75,23 +75,27 @@ for (const { version, archive, expected } of releases)
   });
 
 for (const { version, archive, expected } of releases.filter((one) => !one.expected.meeting))
-  test(`the workshops of ${version} are in the default workspace, before and after the first access link`, async (t) => {
-    const data = join(unpacked(archive), 'data'),
-      { ready, server } = await emptyServer(t, data),
-      before = await api(ready, 'workshops');
-    assert.deepEqual(before.workspaces, [{ id: 'default', name: '' }]);
-    assert.ok(before.workshops.length > 0 && before.workshops.every(({ workspace }) => workspace === 'default'));
-    const manager = await addLink(ready, 'manager', 'default');
-    await server.end();
+  test(
+    `the workshops of ${version} are in the default workspace, before and after the first access link`,
+    { long: isIntermediate(version) },
+    async (t) => {
+      const data = join(unpacked(archive), 'data'),
+        { ready, server } = await emptyServer(t, data),
+        before = await api(ready, 'workshops');
+      assert.deepEqual(before.workspaces, [{ id: 'default', name: '' }]);
+      assert.ok(before.workshops.length > 0 && before.workshops.every(({ workspace }) => workspace === 'default'));
+      const manager = await addLink(ready, 'manager', 'default');
+      await server.end();
 
-    const again = (await emptyServer(t, data)).ready;
-    assert.deepEqual((await api(using(again, manager), 'workshops')).workshops, before.workshops);
-    const checkpoint = await call({ ...again, ...expected.workshop }, 'checkpoint');
-    assert.equal(await checkpoint.text(), expected.checkpoint);
-  });
+      const again = (await emptyServer(t, data)).ready;
+      assert.deepEqual((await api(using(again, manager), 'workshops')).workshops, before.workshops);
+      const checkpoint = await call({ ...again, ...expected.workshop }, 'checkpoint');
+      assert.equal(await checkpoint.text(), expected.checkpoint);
+    },
+  );
 
 for (const { version, archive, expected } of releases.filter((one) => one.expected.tied_day))
-  test(`the workshop files of ${version}`, async (t) => {
+  test(`the workshop files of ${version}`, { long: isIntermediate(version) }, async (t) => {
     const path = unpacked(archive),
       [first, second] = await Promise.all([emptyServer(t), emptyServer(t)]),
       opened = ({ ready }, name, options) => open(ready, readFileSync(join(path, `${name}.sawt`)), options);

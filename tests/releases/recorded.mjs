@@ -16,3 +16,6 @@ export const releases = readdirSync(folder)
     archive: join(folder, `${version}.tar.gz`),
     expected: JSON.parse(gunzipSync(readFileSync(join(folder, `${version}.json.gz`)))),
   }));
+
+/** Whether a release is neither the first nor the latest. The tests of its data are long cases. @param {string} version */
+export const isIntermediate = (version) => ![releases[0].version, releases.at(-1).version].includes(version);

@@ -32,7 +32,7 @@ test('a file with older keys does not revive them, and one that only has newer k
   assert.deepEqual([await statusWith(await at(b), revoked), await statusWith(await at(b), newest)], [401, 200]);
 });
 
-test(`with SAWT_SEED=${seed}, no server accepts a key or card that it has seen revoked`, async (t) => {
+test(`with SAWT_SEED=${seed}, no server accepts a key or card that it has seen revoked`, { long: true }, async (t) => {
   const servers = await Promise.all([emptyServer(t), emptyServer(t)]),
     outcomes = new Set();
   for (let run = 0; run < 6; run++) {
@@ -89,48 +89,52 @@ test(`with SAWT_SEED=${seed}, no server accepts a key or card that it has seen r
   for (const outcome of ['new keys', 'unchanged']) assert.ok(outcomes.has(outcome), `no import gave ${outcome}`);
 });
 
-test(`with SAWT_SEED=${seed}, no file gives a key back to someone who lost access to a server`, async (t) => {
-  const [server, laptop] = (await Promise.all([emptyServer(t), emptyServer(t)])).map(({ ready }) => ready),
-    { id: other } = await api(server, 'workspaces', { name: 'Sample team' });
-  const revokeManager = async (ready, workspace) =>
-    api(ready, 'links/revoke', { id: (await addLink(ready, 'manager', workspace)).id });
-  for (let run = 0; run < 4; run++) {
-    const random = chances(seed * 100 + run),
-      pick = (list) => list[Math.floor(random.next() * list.length)],
-      { code } = (await prepare(server)).workshop,
-      history = [];
-    let workspace = 'default';
-    await open(laptop, await save(server, code));
-    const losses = {
-      revoke: () => revokeManager(server, workspace),
-      async move() {
-        await addLink(server, 'manager', workspace);
-        workspace = workspace === other ? 'default' : other;
-        await api(server, `workshops/${code}/details`, { workspace });
-      },
-    };
-    const steps = {
-      ...losses,
-      'reset on the server': async () => resetKeys(await workshopAt(server, code)),
-      'reset on the laptop': async () => resetKeys(await workshopAt(laptop, code)),
-      'revoke on the laptop': () => revokeManager(laptop, 'default'),
-    };
-    await losses[run % 2 === 0 ? 'revoke' : 'move']();
-    // The laptop belongs to the person who lost access.
-    for (let step = 0; step < 6; step++) {
-      const name = step === 5 ? 'reset on the laptop' : pick(Object.keys(steps));
-      history.push(name);
-      await steps[name]();
-      assert.deepEqual(
-        await open(server, await save(laptop, code)),
-        { code, outcome: 'unchanged' },
-        history.join(', '),
-      );
-      const known = (await workshopAt(laptop, code)).keys.facilitator;
-      assert.equal(await statusWith(await workshopAt(server, code), known), 401, history.join(', '));
+test(
+  `with SAWT_SEED=${seed}, no file gives a key back to someone who lost access to a server`,
+  { long: true },
+  async (t) => {
+    const [server, laptop] = (await Promise.all([emptyServer(t), emptyServer(t)])).map(({ ready }) => ready),
+      { id: other } = await api(server, 'workspaces', { name: 'Sample team' });
+    const revokeManager = async (ready, workspace) =>
+      api(ready, 'links/revoke', { id: (await addLink(ready, 'manager', workspace)).id });
+    for (let run = 0; run < 4; run++) {
+      const random = chances(seed * 100 + run),
+        pick = (list) => list[Math.floor(random.next() * list.length)],
+        { code } = (await prepare(server)).workshop,
+        history = [];
+      let workspace = 'default';
+      await open(laptop, await save(server, code));
+      const losses = {
+        revoke: () => revokeManager(server, workspace),
+        async move() {
+          await addLink(server, 'manager', workspace);
+          workspace = workspace === other ? 'default' : other;
+          await api(server, `workshops/${code}/details`, { workspace });
+        },
+      };
+      const steps = {
+        ...losses,
+        'reset on the server': async () => resetKeys(await workshopAt(server, code)),
+        'reset on the laptop': async () => resetKeys(await workshopAt(laptop, code)),
+        'revoke on the laptop': () => revokeManager(laptop, 'default'),
+      };
+      await losses[run % 2 === 0 ? 'revoke' : 'move']();
+      // The laptop belongs to the person who lost access.
+      for (let step = 0; step < 6; step++) {
+        const name = step === 5 ? 'reset on the laptop' : pick(Object.keys(steps));
+        history.push(name);
+        await steps[name]();
+        assert.deepEqual(
+          await open(server, await save(laptop, code)),
+          { code, outcome: 'unchanged' },
+          history.join(', '),
+        );
+        const known = (await workshopAt(laptop, code)).keys.facilitator;
+        assert.equal(await statusWith(await workshopAt(server, code), known), 401, history.join(', '));
+      }
     }
-  }
-});
+  },
+);
 
 test('a copy made after a revocation still takes the keys of the next one', async (t) => {
   const [server, laptop] = (await Promise.all([emptyServer(t), emptyServer(t)])).map(({ ready }) => ready),

@@ -101,34 +101,38 @@ test('a diverged workshop, a deleted code and a taken code are refused, and can 
 });
 
 for (const kind of ['a new workshop', 'an update'])
-  test(`a kill during the import of ${kind} leaves nothing of it, and the import can be repeated`, async (t) => {
-    const { ready, workshop, desk, file: earlier } = await savedWorkshop(t),
-      hall = await emptyServer(t);
-    if (kind === 'an update') await open(hall.ready, earlier);
-    await desk.act('open', { item: 'priorities' });
-    const { added, bytes } = withImages(await save(ready, workshop.code), 40),
-      path = fileWith(bytes);
-    await hall.server.end('SIGTERM');
-    const contents = async () =>
-        (await runAsync(['backup', join(scratchFolder().path, 'copy'), '--data', hall.data])).stdout.match(
-          /\d+ (?:workshop|entr|image)/g,
-        ),
-      before = await contents(),
-      importing = spawn(program, ['import', path, '--data', hall.data], { stdio: 'ignore' }),
-      ended = once(importing, 'exit');
-    while (statSync(join(hall.data, 'sawt.db')).size < 4 * MEGABYTE && importing.exitCode === null) await nextTurn();
-    importing.kill('SIGKILL');
-    await ended;
-    const after = await contents(),
-      again = (await runAsync(['import', path, '--data', hall.data])).stdout,
-      was_complete = again.includes('nothing changed'); // on a very busy machine the kill may come too late
-    t.diagnostic(`killed ${was_complete ? 'after' : 'before'} the commit, with ${after}`);
-    assert.ok(before.length >= 2);
-    assert.deepEqual(after, was_complete ? await contents() : before);
-    const imported = await workshopAt((await emptyServer(t, hall.data)).ready, workshop.code);
-    await sample.assertComplete(imported);
-    await assertServes(imported, ...added);
-  });
+  test(
+    `a kill during the import of ${kind} leaves nothing of it, and the import can be repeated`,
+    { long: true },
+    async (t) => {
+      const { ready, workshop, desk, file: earlier } = await savedWorkshop(t),
+        hall = await emptyServer(t);
+      if (kind === 'an update') await open(hall.ready, earlier);
+      await desk.act('open', { item: 'priorities' });
+      const { added, bytes } = withImages(await save(ready, workshop.code), 40),
+        path = fileWith(bytes);
+      await hall.server.end('SIGTERM');
+      const contents = async () =>
+          (await runAsync(['backup', join(scratchFolder().path, 'copy'), '--data', hall.data])).stdout.match(
+            /\d+ (?:workshop|entr|image)/g,
+          ),
+        before = await contents(),
+        importing = spawn(program, ['import', path, '--data', hall.data], { stdio: 'ignore' }),
+        ended = once(importing, 'exit');
+      while (statSync(join(hall.data, 'sawt.db')).size < 4 * MEGABYTE && importing.exitCode === null) await nextTurn();
+      importing.kill('SIGKILL');
+      await ended;
+      const after = await contents(),
+        again = (await runAsync(['import', path, '--data', hall.data])).stdout,
+        was_complete = again.includes('nothing changed'); // on a very busy machine the kill may come too late
+      t.diagnostic(`killed ${was_complete ? 'after' : 'before'} the commit, with ${after}`);
+      assert.ok(before.length >= 2);
+      assert.deepEqual(after, was_complete ? await contents() : before);
+      const imported = await workshopAt((await emptyServer(t, hall.data)).ready, workshop.code);
+      await sample.assertComplete(imported);
+      await assertServes(imported, ...added);
+    },
+  );
 
 /** Allowed for the sanitizers' own memory. With all of UBSan's checks, `sawt --version` alone takes 165 MB. */
 const SANITIZER_MEGABYTES = process.env.SAWT_ALL_UBSAN_CHECKS === 'ON' ? 140 : 60;
@@ -142,7 +146,7 @@ function importWithin(megabytes, bytes) {
   return spawnSync('prlimit', ['--cpu=60', ...limits, ...words], { env, encoding: 'utf8' });
 }
 
-test('under a memory cap, archive bombs are refused and 98 MB of images are imported', async (t) => {
+test('under a memory cap, archive bombs are refused and 98 MB of images are imported', { long: true }, async (t) => {
   const { file } = await savedWorkshop(t),
     first_entry = `${textOf(file, 'log.jsonl').split('\n')[0]}\n`;
   const bomb = (text) => repeated(Buffer.alloc(MEGABYTE, text), 4000);

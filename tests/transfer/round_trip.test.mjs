@@ -149,43 +149,51 @@ test('a template has only the agenda and its images, and starts a new workshop e
   assert.equal(new Set(made.flatMap(({ code, keys }) => [code, keys.facilitator])).size, 6);
 });
 
-test('the command line saves and imports a workshop, with a passphrase file as Notepad writes it', async (t) => {
-  const { ready, data } = await emptyServer(t),
-    { workshop, cards } = await prepare(ready),
-    { path } = scratchFolder(),
-    file = join(path, 'Day.SAWT'),
-    importing = (...words) => runAsync(['import', file, '--data', join(path, 'hall'), ...words]);
-  const passphrase = (bytes) => ['--passphrase-file', sample.fileWith(bytes, 'passphrase.txt')];
-  assert.equal((await runAsync(['export', workshop.code, '-o', file, '--data', data, ...passphrase('سر')])).code, 0);
-  assert.match((await importing()).stderr, /protected by a passphrase.*--passphrase-file/);
-  const notepad = passphrase(Buffer.from('\ufeffسر\r\n', 'utf16le'));
-  assert.equal((await importing(...notepad)).stdout, `workshop ${workshop.code} was added\n`);
-  assert.match((await importing(...notepad)).stdout, /nothing changed/);
-  assert.equal(
-    (await runAsync(['export', workshop.code, '-o', join(path, 'again.sawt'), '--data', join(path, 'hall')])).code,
-    0,
-  );
-  const hall = await workshopAt((await emptyServer(t, join(path, 'hall'))).ready, workshop.code);
-  await assertComplete(hall);
-  assert.deepEqual((await readJson(hall, 'cards')).cards, cards);
-  assert.match((await importing(...notepad)).stderr, /start page/);
-});
+test(
+  'the command line saves and imports a workshop, with a passphrase file as Notepad writes it',
+  { long: true },
+  async (t) => {
+    const { ready, data } = await emptyServer(t),
+      { workshop, cards } = await prepare(ready),
+      { path } = scratchFolder(),
+      file = join(path, 'Day.SAWT'),
+      importing = (...words) => runAsync(['import', file, '--data', join(path, 'hall'), ...words]);
+    const passphrase = (bytes) => ['--passphrase-file', sample.fileWith(bytes, 'passphrase.txt')];
+    assert.equal((await runAsync(['export', workshop.code, '-o', file, '--data', data, ...passphrase('سر')])).code, 0);
+    assert.match((await importing()).stderr, /protected by a passphrase.*--passphrase-file/);
+    const notepad = passphrase(Buffer.from('\ufeffسر\r\n', 'utf16le'));
+    assert.equal((await importing(...notepad)).stdout, `workshop ${workshop.code} was added\n`);
+    assert.match((await importing(...notepad)).stdout, /nothing changed/);
+    assert.equal(
+      (await runAsync(['export', workshop.code, '-o', join(path, 'again.sawt'), '--data', join(path, 'hall')])).code,
+      0,
+    );
+    const hall = await workshopAt((await emptyServer(t, join(path, 'hall'))).ready, workshop.code);
+    await assertComplete(hall);
+    assert.deepEqual((await readJson(hall, 'cards')).cards, cards);
+    assert.match((await importing(...notepad)).stderr, /start page/);
+  },
+);
 
-test('a passphrase works with any kind of digits, also for a file that was encrypted under Arabic-Indic ones', async (t) => {
-  const { ready } = await emptyServer(t),
-    { code } = await create(ready, { sawt: 1, title: 'Sample', languages: ['en'], items: [] }),
-    files = [
-      await save(ready, code, { template: true, passphrase: 'ورشة ٢٠٢٧' }),
-      readFileSync(new URL('arabic_digits.sawt', import.meta.url)), // encrypted as 0.4.0 does, under the same passphrase
-    ];
-  for (const file of files) {
-    for (const passphrase of ['ورشة 2027', 'ورشة ۲۰۲۷'])
-      assert.equal((await open(ready, file, { passphrase })).outcome, 'created');
-    assert.equal((await open(ready, file, { passphrase: 'ورشة 2028' })).error.reason, 'wrong-passphrase');
-  }
-});
+test(
+  'a passphrase works with any kind of digits, also for a file that was encrypted under Arabic-Indic ones',
+  { long: true },
+  async (t) => {
+    const { ready } = await emptyServer(t),
+      { code } = await create(ready, { sawt: 1, title: 'Sample', languages: ['en'], items: [] }),
+      files = [
+        await save(ready, code, { template: true, passphrase: 'ورشة ٢٠٢٧' }),
+        readFileSync(new URL('arabic_digits.sawt', import.meta.url)), // encrypted as 0.4.0 does, under the same passphrase
+      ];
+    for (const file of files) {
+      for (const passphrase of ['ورشة 2027', 'ورشة ۲۰۲۷'])
+        assert.equal((await open(ready, file, { passphrase })).outcome, 'created');
+      assert.equal((await open(ready, file, { passphrase: 'ورشة 2028' })).error.reason, 'wrong-passphrase');
+    }
+  },
+);
 
-test('lam with alef opens a file, whether it is typed as one character or as two', async (t) => {
+test('lam with alef opens a file, whether it is typed as one character or as two', { long: true }, async (t) => {
   const { ready } = await emptyServer(t),
     { code } = await create(ready, { sawt: 1, title: 'Sample', languages: ['en'], items: [] }),
     forms = ['س\uFEFBم عليكم', 'سلام عليكم'];
