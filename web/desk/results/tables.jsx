@@ -3,6 +3,7 @@
 import { fitsText, listStyle, partStyle } from '../../shared/bars.js';
 import { groupFiguresNote, groupName } from '../../shared/group_table.js';
 import { sampleSizeOf } from '../../shared/histogram.js';
+import { outOfText } from '../../shared/out_of_text.js';
 import { cellText, saidText, tablesOf } from '../../shared/sheet.js';
 import { useDesk, useI18n } from '../components/context.js';
 import { joinFacts } from '../components/format.js';
@@ -136,10 +137,10 @@ export function GroupTable({ item, groups, shown }) {
   const { t, i18n, state } = useDesk(),
     columns = groups.map((group) => ({ ...group, ...groupName(i18n, group, state.workshop?.groups ?? []) })),
     names = columns.find(({ merged }) => merged)?.merged;
-  const headings = columns.map(({ name, voters, ...group }) => (
+  const headings = columns.map(({ name, ...group }) => (
     <>
       <bdi>{name}</bdi>
-      <span class="group-ballots num">{t('n_of_m', { a: sampleSizeOf(item, group), b: voters })}</span>
+      <span class="group-ballots num">{outOfText(i18n, sampleSizeOf(item, group), group.of)}</span>
     </>
   ));
   return (
