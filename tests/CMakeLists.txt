@@ -10,21 +10,37 @@ if(NOT CMAKE_BUILD_TYPE STREQUAL RelWithDebInfo)
   endif()
 endif()
 
-# `./dev test` runs the tests labelled `basic`. They need only the target basic_programs and Node.js. All others are `extended`.
+# `./dev test` runs the tests labelled `basic`. They need only the target basic_programs, Node.js and Chromium. All others are `extended`.
 set(basic_tests unit counting documents privacy releases lifecycle images transfer
   formats_commands kill_program kill_secret_close backup
   "plan_.*" "plain_(forms|audience|survey)" "workspaces_.*" "docs_.*" edited_agenda wifi_password strangers input_files desktop
-  connection_check built_in_pages following language_fallback scale_labels)
+  connection_check built_in_pages following language_fallback scale_labels "script_.*" "browser_(main_job|whole_workshop)")
 set(need_other_tools plan_schemas docs_catalogues)
-# These have both labels, and only `extended` runs the cases that support/long_cases.mjs names.
-set(with_long_cases transfer images lifecycle privacy releases documents plan_shared_sheet plan_one_value plan_vote_log_recount
-  plan_templates plan_strategy_layout plan_word_file plan_languages plan_register_history plan_register_limits plan_rounds_search
-  plan_attendance_grid)
 list(JOIN basic_tests | basic_pattern)
 
 # What some tests need besides the build requirements, as PATTERN:TOOLS. Without a tool, run_test.sh reports a skip that names it.
 set(test_tools "nodes_.*:postgresql" "nodes_operator:openssl nginx haproxy" "online|online_tunnel:ip openssl" "online_tunnel:ssh sshd caddy pebble"
-  plan_schemas:xmllint docs_catalogues:translate-toolkit "docs_schema|plan_register_.*|workspaces_reviews:ajv" counting_quartiles:python3 check_library:record.wasm)
+  plan_schemas:xmllint docs_catalogues:translate-toolkit "docs_schema|plan_register_.*|workspaces_reviews|script_.*|browser_.*:npm-packages"
+  "browser_.*:chromium" counting_quartiles:python3 check_library:record.wasm)
+
+# Whether one of the arguments is a test file with long cases; see support/long_cases.mjs.
+function(has_long_cases result)
+  set(${result} OFF PARENT_SCOPE)
+  foreach(word IN LISTS ARGN)
+    if(word MATCHES "^/.*\\.m?js$")
+      file(STRINGS ${word} imports REGEX "/long_cases\\.mjs';$")
+      if(imports)
+        set(${result} ON PARENT_SCOPE)
+      endif()
+    endif()
+  endforeach()
+endfunction()
+
+# CTest starts the longest tests first, and records their times in this file. A new build begins with the times of an earlier run.
+set(times ${CMAKE_BINARY_DIR}/Testing/Temporary/CTestCostData.txt)
+if(NOT EXISTS ${times})
+  configure_file(times.txt ${times} COPYONLY)
+endif()
 
 # Every test runs through run_test.sh, which fails it on a sanitizer report or an unexpected skip, and fills in the
 # placeholders {seed} and {SHORT/FULL}. Overriding the command means that no test can be added without it.
@@ -49,26 +65,23 @@ function(add_test)
     set(program sh)
     set(test_COMMAND -c "echo skipped: SAWT_POSTGRES is off && exit 77")
   endif()
+  set(environment "SAWT_TEST_TOOLS=${tools}")
+  if(tools MATCHES "postgresql|openssl")
+    list(APPEND environment SAWT_REAL_DATE=1)  # see support/server_clock.mjs
+  endif()
   _add_test(NAME ${test_NAME} WORKING_DIRECTORY ${test_WORKING_DIRECTORY}
-    COMMAND env "SAWT_TEST_TOOLS=${tools}" ${PROJECT_SOURCE_DIR}/tests/run_test.sh ${test_NAME} ${program} ${test_COMMAND})
+    COMMAND env ${environment} ${PROJECT_SOURCE_DIR}/tests/run_test.sh ${test_NAME} ${program} ${test_COMMAND})
   set_tests_properties(${test_NAME} PROPERTIES SKIP_RETURN_CODE 77)
 
   set(label extended)
   if(test_NAME MATCHES "^(${basic_pattern})$" AND NOT test_NAME IN_LIST need_other_tools)
     set(label basic)
   endif()
-  if(test_NAME IN_LIST with_long_cases)
+  has_long_cases(is_partly_long ${test_COMMAND})
+  if(is_partly_long)
     list(APPEND label extended)
   endif()
   set_tests_properties(${test_NAME} PROPERTIES LABELS "${label}")
-
-  # CTest starts the costliest first, and has no timings of its own in a clean checkout.
-  set(longest_last faults_each_call nodes_hall online_tunnel faults_of_a_room faults_bounded_work net lifecycle install plain_forms
-    sim plan_register_limits plan_register_history transfer counting_recount nodes_faults images room sim_recount privacy log unit
-    documents headers)
-  list(FIND longest_last ${test_NAME} rank)
-  math(EXPR cost "${rank} + 2")
-  set_tests_properties(${test_NAME} PROPERTIES COST ${cost})
 endfunction()
 
 # Every test program links sawt_catch, which compiles Catch2's main once and serves versions 2 and 3.
@@ -88,13 +101,17 @@ foreach(folder unit counting install core formats downloads log fuzz kill faults
   set_property(DIRECTORY ${folder} PROPERTY LABELS ${folder})  # the areas of `./dev test quick`
 endforeach()
 
-# Preloaded into the servers that tests start; see tests/gate.sh.
-add_library(key_cache MODULE support/key_cache.c)
-target_link_libraries(key_cache PRIVATE OpenSSL::Crypto ${CMAKE_DL_LIBS})
-set_target_properties(key_cache PROPERTIES C_STANDARD 11 UNITY_BUILD OFF COMPILE_OPTIONS "-Wall;-Wextra" LINK_OPTIONS "")
+if(NOT SAWT_SANITIZE MATCHES thread)
+  include(scripts.cmake)
+endif()
+
+# Preloaded into the programs that tests start; see support/program.mjs.
+add_library(test_preload MODULE support/clock_shift.c support/key_cache.c)
+target_link_libraries(test_preload PRIVATE OpenSSL::Crypto ${CMAKE_DL_LIBS})
+set_target_properties(test_preload PROPERTIES C_STANDARD 11 UNITY_BUILD OFF COMPILE_OPTIONS "-Wall;-Wextra" LINK_OPTIONS "")
 
 add_custom_target(basic_programs)
-add_dependencies(basic_programs sawt unit_tests counting_tests fault_shim key_cache)
+add_dependencies(basic_programs sawt unit_tests counting_tests fault_shim test_preload)
 
 if(NOT CMAKE_BUILD_TYPE STREQUAL RelWithDebInfo)
   add_subdirectory(bench EXCLUDE_FROM_ALL)  # no test runs them, and their figures need an optimised build

@@ -1,10 +1,7 @@
 # shellcheck shell=bash disable=SC2154,SC2317 # packaging/dependencies.sh has the lists of packages; `check` and `run-phase` call functions by name
 # ./dev test: the checks, their order and the summary.
 
-gate_dir=build/gate # logs and timings of the last run
-test_preset=${SAWT_TEST_PRESET:-test} # the build for the tiers basic, extended, suites, workshops, pages and lint
-workshops_file=tests/browser/whole_workshop.test.mjs
-main_job_file=tests/browser/main_job.test.mjs
+test_preset=${SAWT_TEST_PRESET:-test} # the build for the tiers basic and extended
 
 # --- the checks ---------------------------------------------------------------------------------------------------
 
@@ -35,42 +32,34 @@ cpp_look() {
 
 node_tests() { tests/run_test.sh "$1" node --test --test-reporter=spec "${@:2}"; }
 
-lint() {
+lint_scripts() {
     local failed_checks=() bin=node_modules/.bin
-    check "layers" node tests/lint/layers.mjs
     check "types" env -C web $bin/tsc --project .
     check "types of the build scripts" env -C web $bin/tsc --project tsconfig.tools.json
     check "JavaScript formatting" web/$bin/prettier --log-level warn --check 'web/**/*.{js,jsx,mjs}' '{packaging,tests}/**/*.mjs'
-    check "C++ formatting" cpp_look
     check "scripts" node web/$bin/eslint --config web/eslint.config.js --max-warnings 0 web tests packaging
     check "style sheets" env -C web $bin/stylelint --max-warnings 0 '{phone,stage,desk,records,check,shared}/**/*.css'
     check "pages" env -C web $bin/html-validate '{phone,stage,desk,records,check}/**/*.html'
     check "shell" shellcheck dev tests/*.sh tests/install/*.sh tests/package/*.sh tests/screen_reader/*.sh .ci/run packaging/*.sh tests/windows/under_wine \
         tests/browser/engines/find_browser \
         packaging/{build_dependencies,check_libraries,conda_environment,macos/cc} packaging/debian/{package,man_page,completion.bash} server/service/sawt-public
-    check "C++ lint" node tests/lint/tidy.mjs "build/$test_preset"
     report_checks
 }
 
-script_tests() {
-    local failed_checks=() files
-    mapfile -t files < <(find web/test/unit -maxdepth 1 -name '*.test.js' -not -name check_library.test.js) # CTest runs that one
-    SAWT_SHORT=1 check "page modules" node_tests "page modules" "${files[@]}"
-    check "rules of counting" node_tests "rules of counting" tests/counting/recount/{rules,vocabulary}.test.mjs
-    check "test tools" node_tests "test tools" tests/{lint,changed}/*.test.mjs
+# lint_cpp PRESET: needs that build's compile commands and generated headers.
+lint_cpp() {
+    local failed_checks=()
+    check "layers" node tests/lint/layers.mjs
+    check "C++ formatting" cpp_look
+    check "each header alone" node tests/lint/includes.mjs "build/$1"
+    check "C++ lint" node tests/lint/tidy.mjs "build/$1"
     report_checks
 }
 
 # run_ctest PRESET [CTEST ARG ...]: one test more than there are cores, since about a third of them mostly wait.
 run_ctest() {
-    ctest --test-dir "build/$1" --output-on-failure --no-tests=error --parallel $(($(nproc) + 1)) "${@:2}"
+    ctest --test-dir "build/$1" --output-on-failure --no-tests=error --no-label-summary --parallel $(($(nproc) + 1)) "${@:2}"
 }
-
-# run_browsers PRESET [ARG ...]
-run_browsers() (
-    . tests/node_options.sh
-    SAWT_PROGRAM=$PWD/build/$1/sawt node tests/browser/run.mjs "${@:2}"
-)
 
 install_build_tools() {
     if has_node; then # npm need not wait for apt
@@ -84,19 +73,16 @@ install_build_tools() {
     fi
 }
 
-# are_light TIER...: whether all of them do without PostgreSQL, proxies, other browsers and the WebAssembly library.
-are_light() { [[ "$* " =~ ^((scripts|basic|lint)\ )+$ ]]; }
-
-# install_test_tools TIER...: what those tiers need.
+# install_test_tools NEED...: the needs are basic, suites, browsers and lint.
 install_test_tools() {
     local packages=()
     [[ " $* " != *" basic "* ]] || packages+=("${basic_packages[@]}")
-    [[ ! " $* " =~ \ (pages|browser|everywhere)\  ]] || packages+=("${browser_packages[@]}")
+    [[ " $* " != *" suites "* ]] || packages+=("${test_packages[@]}")
+    [[ " $* " != *" browsers "* ]] || packages+=("${test_packages[@]}" "${browser_packages[@]}")
     [[ " $* " != *" lint "* ]] || packages+=("${lint_packages[@]}" "$(tidy_package)")
-    are_light "$@" || packages+=("${test_packages[@]}")
     ! wants_library || packages+=("${library_packages[@]}")
     install_missing "${packages[@]}"
-    if uses_apt && ! are_light "$@"; then
+    if uses_apt && [[ " $* " == *" suites "* ]]; then
         unpack build/balancers nginx haproxy
         unpack build/public_host openssh-server caddy pebble
     fi
@@ -111,11 +97,9 @@ phase() {
     shift
     title "Phase: $name"
     { times=$({ time "${launcher[@]}" "$BASH" ./dev run-phase "$@" >&3 2>&4 3>&- 4>&-; } 2>&1) || status=FAILED; } 3>&1 4>&2
-    printf '%s\t%s\t%s\n' "$name" "$status" "${times##*$'\n'}" >>$gate_dir/phases
+    printf '%s\t%s\t%s\n' "$name" "$status" "${times##*$'\n'}" >>"$gate_dir/phases"
     [ $status = passed ]
 }
-
-not_run() { printf '%s\tnot run\t0 0 0\n' "$1" >>$gate_dir/phases; }
 
 # start_phase NICENESS NAME FUNCTION [ARG ...]: in the background, until finish_phase NAME.
 start_phase() {
@@ -134,150 +118,89 @@ finish_phase() {
 }
 
 summary() {
-    local log
-    for log in "$gate_dir"/ctest-*.log; do
-        [ -f "$log" ] || continue
-        title "Slowest tests in $log"
-        awk '/ Test +#[0-9]+: .* sec$/ { sub(/.*#[0-9]+: /, ""); printf "%6.0f s  %s\n", $(NF - 1), $1 }' "$log" | sort -rn | sed -n 1,10p
-    done
-    # Repeated here, because a CI service may keep only the end of the output.
-    for log in "$gate_dir"/ctest-*.log; do
-        ! grep -qs '\*\*\*' "$log" || title "Output of the failed tests in $log"
-        [ ! -f "$log" ] || awk '/ Test +#[0-9]+: |^ +Start +[0-9]+: / { left = /\*\*\*/ ? 80 : 0 } left > 0 { left--; print }' "$log"
-    done
+    local log=$gate_dir/ctest.log
+    if [ -f "$log" ]; then
+        awk '/ Test +#[0-9]+: .* sec$/ { sub(/.*#[0-9]+: /, ""); printf "%6.0f s  %s\n", $(NF - 1), $1 }' "$log" | sort -rn >"$gate_dir/times"
+        title "Slowest tests; $gate_dir/times has all"
+        head -n 10 "$gate_dir/times"
+        # Repeated here, because a CI service may keep only the end of the output.
+        ! grep -q '\*\*\*' "$log" || title "Output of the failed tests"
+        awk '/ Test +#[0-9]+: |^ +Start +[0-9]+: / { left = /\*\*\*/ ? 80 : 0 } left > 0 { left--; print }' "$log"
+    fi
     if [ -s "$SAWT_SKIP_LOG" ]; then
         title "Skipped"
         cat "$SAWT_SKIP_LOG"
     fi
-    title "Summary (phases overlap)"
-    awk -F '\t' '{ split($3, t, " "); printf "%-20s %-8s %5.0f s, %5.0f s of CPU\n", $1, $2, t[1], t[2] + t[3] }' $gate_dir/phases
+    title "Summary (phases overlap, and the processor times leave out the browsers)"
+    awk -F '\t' '{ split($3, t, " "); printf "%-20s %-8s %5.0f s, %5.0f s of CPU\n", $1, $2, t[1], t[2] + t[3] }' "$gate_dir/phases"
     printf '%s in %d min %d s\n' "$1" $((SECONDS / 60)) $((SECONDS % 60))
 }
 
-preset_of() {
-    case $1 in
-    unit) say release ;;
-    basic | extended | suites | workshops | pages) say "$test_preset" ;;
-    asan) say "${asan_preset:-asan}" ;;
-    tsan) say tsan ;;
-    browser | everywhere) say "${browser_preset:-asan}" ;;
-    esac
-}
+# --- tiers --------------------------------------------------------------------------------------------------------
 
-# targets_of TIER: a tier builds only what it runs.
-targets_of() {
-    case $1 in
-    basic) say basic_programs ;;
-    workshops | pages | browser | everywhere) say sawt fault_shim key_cache ;;
-    *) say all ;;
-    esac
-}
+# Gives the tests' servers a fixed date and stored RSA keys. A full run does without.
+use_preload() { export SAWT_PRELOAD=$PWD/build/$test_preset/tests/libtest_preload.so; }
 
-# build_for TIER: `built` remembers whether it succeeded.
-build_for() {
-    local preset targets
-    preset=$(preset_of "$1")
-    read -ra targets < <(targets_of "$1")
-    local key="$preset ${targets[*]}"
-    if [ -z "${built[$key]:-}" ]; then
-        built[$key]=yes
-        phase "build $preset" compile "$preset" "${targets[@]}" || built[$key]=no
-    fi
-    [ "${built[$key]}" = yes ]
-}
+# tests_phase PRESET [CTEST ARG ...]
+tests_phase() { phase "tests" run_ctest "$@" --output-log "$PWD/$gate_dir/ctest.log"; }
 
-# prepare TIER...: installs what is missing, and builds the WebAssembly library, which the pages contain. Fails if no tier can run.
-prepare() {
-    phase "build tools" install_build_tools || return 1
-    start_phase 0 "test tools" install_test_tools "$@"
-    # A build that fails is reported by the tiers that need it.
-    if wants_library; then
-        [ -z "$first_build" ] || phase "build the library" compile "$(preset_of "$first_build")" sawt_record || true
-        finish_phase "test tools" && phase "WebAssembly" library || return 1
-    fi
-    # These tests keep only one core busy, so they run beside the build.
-    [[ " $* " != *" scripts "* ]] || start_phase 0 "JavaScript tests" script_tests
-    [ -z "$first_build" ] || build_for "$first_build" || true
-    [ -z "${background[test tools]:-}" ] || finish_phase "test tools"
-}
-
-# clang-tidy needs the compile commands and the generated headers. At the lowest priority the linters use the time that
-# later tiers spend waiting, and do not slow them.
+# start_lint PRESET: the linters run beside the build, and use the core that its last steps leave idle.
 start_lint() {
-    [ -z "${background[lint]:-}" ] || return 0 # the tier was named twice
-    phase "generate" compile "$test_preset" sawt_words && start_phase 19 "lint" lint
+    phase "generate" compile "$1" sawt_words || return 1
+    start_phase 5 "script lint" lint_scripts
+    start_phase 5 "C++ lint" lint_cpp "$1"
 }
 
-# ctest_phase PRESET [LABEL]
-ctest_phase() {
-    local selection=(${2:+--label-regex "^$2\$"})
+# build_everything PRESET: the pages contain the WebAssembly library.
+build_everything() {
+    ! wants_library || phase "WebAssembly" library || return 1
+    phase "build" compile "$1" all
+}
+
+basic_tier() {
+    local selection=(--label-regex '^basic$')
+    # A test with long cases has both labels.
     [ "${SAWT_EXTENDED_FOLLOWS:-}" != 1 ] || selection+=(--label-exclude '^extended$')
-    phase "CTest ${2:-$1}" run_ctest "$1" "${selection[@]}" --output-log "$PWD/$gate_dir/ctest-${2:-$1}.log"
+    skip_unbuilt_library
+    start_phase 0 "test tools" install_test_tools basic
+    ! wants_library || { finish_phase "test tools" && phase "WebAssembly" library; } || return 1
+    phase "build" compile "$test_preset" basic_programs || return 1
+    [ -z "${background[test tools]:-}" ] || finish_phase "test tools" || return 1
+    use_preload
+    SAWT_SHORT=1 tests_phase "$test_preset" "${selection[@]}"
 }
 
-# with_workshops SEEDS PRESET LABEL [BROWSER FILE ...]: a whole workshop spends half of its time waiting, so the suites run beside it.
-with_workshops() {
-    local status=0 name="workshop $1"
-    SAWT_WORKSHOPS=$1 SAWT_JOBS=1 start_phase 0 "$name" run_browsers "$2" "$workshops_file" "${@:4}"
-    ctest_phase "$2" "$3" || status=1
-    finish_phase "$name" || status=1
-    return $status
+extended_tier() {
+    use_preload
+    phase "test tools" install_test_tools suites browsers lint &&
+        start_lint "$test_preset" &&
+        build_everything "$test_preset" &&
+        tests_phase "$test_preset" --label-regex '^extended$'
 }
 
+# full_tier PRESET [CTEST ARG ...]: the browser tests run once, against the optimised program.
+full_tier() {
+    local selection=(--label-exclude '^(browser|script)$')
+    export SAWT_FULL=1
+    phase "test tools" install_test_tools suites browsers lint || return 1
+    if [ "$1" = release ]; then
+        selection=()
+        [ $# -gt 1 ] || start_lint release || return 1
+    fi
+    build_everything "$1" && tests_phase "$1" "${selection[@]}" "${@:2}"
+}
+
+# run_tier NAME FUNCTION [ARG ...]: keeps the logs and times in build/gate/NAME, and ends with a summary.
 run_tier() {
-    local tier=$1 preset
-    if [ "$tier" = lint ]; then
-        start_lint
-        return
-    elif [ "$tier" = scripts ]; then
-        [ -z "${background[JavaScript tests]:-}" ] || finish_phase "JavaScript tests"
-        return
-    fi
-    preset=$(preset_of "$tier")
-    if ! build_for "$tier"; then
-        not_run "$tier"
-        return 1
-    fi
-    # Servers reuse their RSA keys in the build for everyday tests. The tiers of a full run generate them as usual.
-    local -x SAWT_KEY_CACHE=''
-    [ "$preset" != "$test_preset" ] || SAWT_KEY_CACHE=$PWD/build/$preset/tests/libkey_cache.so
-    case $tier in
-    basic) SAWT_SHORT=1 with_workshops 0 "$preset" basic "$main_job_file" ;;
-    extended) with_workshops 1,2,25 "$preset" extended ;;
-    browser) phase browser run_browsers "$preset" ${full:+--full} ;;
-    workshops) phase "whole workshops" run_browsers "$preset" "$workshops_file" ;;
-    pages) phase "other browser tests" run_browsers "$preset" --except "$workshops_file" --except "$main_job_file" ;;
-    everywhere) SAWT_EVERYWHERE=1 phase everywhere run_browsers "$preset" --full ;;
-    *) ctest_phase "$preset" ;;
-    esac
-}
-
-test_tiers() {
-    local tier name first_build='' full='' launcher=() tiers=() result=passed
-    local -A built=() background=()
-    for tier in "$@"; do
-        case $tier in
-        static) tiers+=(lint scripts) ;;
-        scripts | basic | extended | suites | workshops | lint | pages | unit | asan | tsan | browser | everywhere) tiers+=("$tier") ;;
-        *) fail "unknown tier $tier: use scripts, basic, extended, suites, workshops, lint, pages, static, unit, asan, tsan, browser or everywhere; or full, or quick AREA" ;;
-        esac
-        [ -z "$(preset_of "$tier")" ] || first_build=${first_build:-$tier}
-    done
-    set -- "${tiers[@]}"
-    [ "${SAWT_FULL:-}" != 1 ] || full=yes
-    ! are_light "$@" || skip_unbuilt_library
-    rm -rf $gate_dir
-    mkdir -p $gate_dir
+    local name gate_dir=build/gate/$1 launcher=() result=passed
+    local -A background=()
+    rm -rf "$gate_dir"
+    mkdir -p "$gate_dir"
     export SAWT_SKIP_LOG=$PWD/$gate_dir/skips
     # Recording a long stack trace for every allocation is slow. A test that is run by itself has the defaults.
-    export ASAN_OPTIONS=malloc_context_size=4:quarantine_size_mb=32:${ASAN_OPTIONS:-}
+    local -x ASAN_OPTIONS=malloc_context_size=4:quarantine_size_mb=32:${ASAN_OPTIONS:-}
 
-    if prepare "$@"; then
-        for tier in "$@"; do run_tier "$tier" || result=FAILED; done
-    else
-        for tier in "$@"; do not_run "$tier"; done
-        result=FAILED
-    fi
+    phase "build tools" install_build_tools && "${@:2}" || result=FAILED
     for name in "${!background[@]}"; do finish_phase "$name" || result=FAILED; done
     summary $result
     [ $result = passed ]
@@ -285,17 +208,27 @@ test_tiers() {
 
 test_default() {
     local status=0
-    test_tiers scripts basic || status=$?
+    run_tier basic basic_tier || status=$?
     cat <<'TEXT'
 
 Longer runs add:
   ./dev test changed    the suites and browser tests that belong to your changes
-  ./dev test extended   the server's C++ tests, simulations, disk faults, clusters, WebAssembly and three more workshops
-  ./dev test pages      the browser tests of each page
-  .ci/run               all of these, with sanitizers and linters; a change must pass it
+  ./dev test extended   the linters, the long cases and every other test file
+  .ci/run               both tiers with sanitizers; a change must pass it
   ./dev test full       more seeds, and every browser test in Firefox and WebKit too
 TEXT
     return $status
+}
+
+# test_full [BUILD [CTEST ARG ...]]
+test_full() {
+    local preset presets=("${1:-}") failed_checks=()
+    [ $# -gt 0 ] || presets=(asan-full release tsan)
+    for preset in "${presets[@]}"; do
+        [[ $preset =~ ^(asan-full|release|tsan)$ ]] || fail "unknown build $preset: use asan-full, release or tsan"
+        check "$preset" run_tier "full-$preset" full_tier "$preset" "${@:2}"
+    done
+    report_checks
 }
 
 # documents [check | record NAME ...]
@@ -326,6 +259,7 @@ quick_areas() {
     say ""
     say "  page modules:   ${page_areas[*]} shared (all the others)"
     say "  in a browser:   browser NAME, for tests/browser/NAME.test.mjs"
+    say "  the linters:    lint"
 }
 
 quick_pages() {
@@ -357,6 +291,8 @@ quick_ctest() {
     run_ctest quick --label-regex "^$area\$"
 }
 
+quick_lint() { phase "test tools" install_test_tools lint && start_lint "$test_preset"; }
+
 test_quick() {
     local area=${1:-}
     if [ -z "$area" ]; then
@@ -366,9 +302,11 @@ test_quick() {
         quick_pages "$area"
     elif [ "$area" = browser ] && [ -f "tests/browser/${2:-}.test.mjs" ]; then
         install_build_tools
-        install_missing "${test_packages[@]}" "${browser_packages[@]}"
-        compile quick sawt
-        run_browsers quick "tests/browser/$2.test.mjs"
+        install_test_tools browsers
+        compile quick sawt fault_shim
+        run_ctest quick --verbose --label-regex "^browser_$2\$"
+    elif [ "$area" = lint ]; then
+        SAWT_LIBRARY=no run_tier lint quick_lint
     elif grep -qs add_test "tests/$area/CMakeLists.txt"; then
         install_build_tools
         quick_ctest "$area"
@@ -382,37 +320,36 @@ test_quick() {
 
 # test_changed [--list] [COMMIT]
 test_changed() {
-    local chosen scripts suites files failed_checks=() tiers=()
+    local chosen area suites files labels needs=() targets=(sawt_words) failed_checks=()
     install_missing nodejs npm
     chosen=$(node tests/changed/choose.mjs "$@")
     say "$chosen"
-    [[ " $* " != *" --list "* ]] || return 0
-    scripts=$(sed -n 's/^Tiers: //p' <<<"$chosen")
-    suites=$(sed -n 's/^Suites: //p' <<<"$chosen")
+    [[ " $* " != *" --list "* && $chosen == Changed* ]] || return 0
+    read -ra suites <<<"$(sed -n 's/^Suites: //p' <<<"$chosen")"
     read -ra files <<<"$(sed -n 's/^Browser tests: //p' <<<"$chosen")"
-    [ -n "$scripts" ] || return 0
+    labels=$(IFS='|' && set -- "${suites[@]}" "${files[@]/#/browser_}" && say "$*")
 
     install_build_tools
-    [ -z "$suites" ] || tiers+=(suites)
-    [ ${#files[@]} -eq 0 ] || tiers+=(pages)
-    if [ ${#tiers[@]} -gt 0 ]; then
-        install_test_tools "${tiers[@]}"
-        local area targets=(sawt fault_shim key_cache)
-        for area in $suites; do mapfile -t -O ${#targets[@]} targets < <(area_targets "$area"); done
-        build "$test_preset" "${targets[@]}"
+    [ ${#suites[@]} -eq 0 ] || needs+=(suites)
+    [ ${#files[@]} -eq 0 ] || needs+=(browsers)
+    if [ -n "$labels" ]; then
+        install_test_tools "${needs[@]}"
+        ! wants_library || library
+        targets=(sawt fault_shim test_preload)
+        for area in "${suites[@]}"; do mapfile -t -O ${#targets[@]} targets < <(area_targets "$area"); done
     fi
-    check "scripts" script_tests
-    local -x SAWT_KEY_CACHE=$PWD/build/$test_preset/tests/libkey_cache.so
-    [ -z "$suites" ] || check "suites" run_ctest "$test_preset" --label-regex "^(${suites// /|})\$"
-    files=("${files[@]/#/tests/browser/}")
-    [ ${#files[@]} -eq 0 ] || check "browser tests" run_browsers "$test_preset" "${files[@]/%/.test.mjs}"
+    compile "$test_preset" "${targets[@]}"
+    SAWT_SHORT=1 check "scripts" run_ctest "$test_preset" --label-regex '^script$'
+    use_preload
+    [ -z "$labels" ] || check "suites and browser tests" run_ctest "$test_preset" --label-regex "^($labels)\$"
     report_checks
 }
 
 run_tests() {
     case "$*" in
     "") test_default ;;
-    full) SAWT_FULL=1 asan_preset=asan-full browser_preset=release test_tiers static asan browser unit tsan ;;
+    extended) run_tier extended extended_tier ;;
+    full | "full "*) test_full "${@:2}" ;;
     windows) test_windows ;;
     macos | "macos "*) test_macos ;;
     toolchains | "toolchains "*) test_toolchains "${@:2}" ;;
@@ -420,6 +357,6 @@ run_tests() {
     screen-reader) test_screen_reader ;;
     changed | "changed "*) test_changed "${@:2}" ;;
     quick | "quick "*) test_quick "${@:2}" ;;
-    *) test_tiers "$@" ;;
+    *) fail "unknown tests: $*; ./dev help lists them" ;;
     esac
 }

@@ -2,8 +2,8 @@
 # Runs one test: run_test.sh NAME COMMAND [ARG ...]
 #
 # - A sanitizer report from any process that the test starts fails it, whatever the test makes of that process.
-# - A skip (exit status 77, a line that starts with "skipped:", or a skip in node:test or Catch2) is added to the file
-#   $SAWT_SKIP_LOG, and fails the test when SAWT_STRICT_SKIPS=1.
+# - A skip (exit status 77, a line that starts with "skipped:", a skip in node:test or Catch2, or a file without a test) is added to
+#   the file $SAWT_SKIP_LOG, and fails the test when SAWT_STRICT_SKIPS=1.
 # - SAWT_TEST_NEEDS names a variable that points to optional data. Without that variable the skip is expected.
 # - SAWT_TEST_TOOLS lists the tools that the test needs. If one is missing, the test reports a skip that names it.
 # - The argument {seed} becomes $SAWT_SEED, which defaults to 1. An argument such as {20/100} becomes 20, or 100 when
@@ -43,7 +43,8 @@ has_tool() {
     case $1 in
     postgresql) compgen -G "${SAWT_POSTGRES:-/usr/lib/postgresql/*/bin}/initdb" ;;
     translate-toolkit) /usr/bin/python3 -c 'import translate.storage' ;;
-    ajv) [ -d "$top/web/node_modules/ajv" ] ;;
+    npm-packages) [ -d "$top/web/node_modules/ajv" ] ;; # a build installs only those that it needs
+    chromium) "$top/tests/browser/engines/find_browser" chromium ;;
     record.wasm) [ -f "$top/build/wasm/record.wasm" ] ;;
     sshd | caddy | pebble) compgen -G "$top/build/public_host/usr/*bin/$1" ;; # ./dev unpacks these
     *) PATH=$PATH:/usr/sbin:$top/build/balancers/usr/sbin command -v "$1" ;;
@@ -62,8 +63,19 @@ export UBSAN_OPTIONS=${UBSAN_OPTIONS:-}:log_path=$scratch/report:print_stacktrac
 "${command[@]}" 2>&1 | tee "$scratch/output"
 status=${PIPESTATUS[0]}
 
-skip_pattern='^ *skipped:|^(#|ℹ) (skipped|todo) [1-9]|^test cases:.* skipped'
-skip=$(sed 's/\x1b\[[0-9;]*m//g' "$scratch/output" | grep -aE "$skip_pattern" | head -n 1)
+sed -i 's/\x1b\[[0-9;]*m//g' "$scratch/output"
+
+# node:test can exit with 0 although a hook failed.
+if [ "$status" -eq 0 ] && grep -qaE '^ *✖ ' "$scratch/output"; then
+    echo "$name: a test or hook failed"
+    status=1
+fi
+
+# A browser test reports the checks that an engine cannot make.
+while read -r line; do log_skip "expected, $line"; done < <(sed -n 's/^check skipped: //p' "$scratch/output")
+
+skip_pattern='^ *skipped:|^(#|ℹ) (skipped|todo) [1-9]|^ℹ pass 0$|\) # (SKIP|TODO)|^test cases:.* skipped'
+skip=$(grep -aE "$skip_pattern" "$scratch/output" | head -n 1)
 if [ -n "$skip" ] || [ "$status" -eq 77 ]; then
     log_skip "unexpected, ${skip:-exit status 77}"
     if [ "${SAWT_STRICT_SKIPS:-}" = 1 ]; then

@@ -1,4 +1,4 @@
-// The harness fails when it should. Each case runs a small test file through run.mjs against a stand-in for the program.
+// The harness fails when it should. Each case runs a small test file through run_test.sh against a stand-in for the program.
 
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
@@ -6,9 +6,8 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSy
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { fileURLToPath } from 'node:url';
 
-import { failureFolder } from './room/failures.mjs';
+import { top } from '../support/packages.mjs';
 
 const ASAN = `echo '==1==ERROR: AddressSanitizer: heap-use-after-free on address 0x1' >&2`;
 const UBSAN = `echo 'room.cpp:1:2: runtime error: signed integer overflow' >&2`;
@@ -32,7 +31,7 @@ function runWith(t, script, body, env = {}, around = (code) => code) {
      import { atEnd, inEachEngine, server } from '${urlOf('room/suite.mjs')}';
      ${around(`test('the case', async (t) => { ${body} });`)}`,
   );
-  return spawnSync(process.execPath, [fileURLToPath(urlOf('run.mjs')), file], {
+  return spawnSync(join(top, 'tests/run_test.sh'), ['stand_in', process.execPath, '--test-reporter=spec', file], {
     encoding: 'utf8',
     env: { PATH: process.env.PATH, SAWT_PROGRAM: program, ...env },
   });
@@ -70,11 +69,11 @@ test('a report fails its own test, and the remaining cleanup still runs', (t) =>
 
 test('a skipped test fails the run only with SAWT_STRICT_SKIPS=1', (t) => {
   assert.equal(runWith(t, '', 't.skip();').status, 0);
-  assert.match(runWith(t, '', 't.skip();', { SAWT_STRICT_SKIPS: '1' }).stdout, /FAILED .*a test was skipped/);
+  assert.match(runWith(t, '', 't.skip();', { SAWT_STRICT_SKIPS: '1' }).stdout, /a skip is a failure/);
 });
 
 test('a failed test leaves a screenshot and the errors of its page, and a passing one leaves nothing', (t) => {
-  const folder = failureFolder('stand_in.test.mjs'),
+  const folder = join(top, 'build/browser/failures/stand_in'),
     opens = `const page = await (await place.context(t)).page();
       await page.open('data:text/html,<script>console.error("logged"); throw new Error("thrown")</script>');`,
     inBrowser = (code) => `inEachEngine('a page', (place) => { ${code} });`,
@@ -90,5 +89,5 @@ test('a failed test leaves a screenshot and the errors of its page, and a passin
 test('SAWT_WAIT_SCALE multiplies a wait, and must be a number', (t) => {
   const body = `await (await import('${urlOf('../support/until.mjs')}')).until('never', () => false, { timeoutMs: 10 });`;
   assert.match(runWith(t, '', body, { SAWT_WAIT_SCALE: '3' }).stdout, /timed out after 0\.03 s/);
-  assert.match(runWith(t, '', body, { SAWT_WAIT_SCALE: 'slow' }).stderr, /must be a whole number/);
+  assert.match(runWith(t, '', body, { SAWT_WAIT_SCALE: 'slow' }).stdout, /must be a whole number/);
 });

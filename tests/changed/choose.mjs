@@ -1,4 +1,4 @@
-// Prints the tests for `./dev test changed [--list] [COMMIT]`. tests/gate.sh reads the lines Tiers, Suites and Browser tests.
+// Prints the tests for `./dev test changed [--list] [COMMIT]`. tests/gate.sh reads the lines Suites and Browser tests.
 
 import { spawnSync } from 'node:child_process';
 import { dirname } from 'node:path';
@@ -33,7 +33,7 @@ if (paths.length === 0) {
   console.log(`Changed since ${commit}: ${[...places].sort().join(' ')}`);
   if (unknown.length > 0)
     console.log(`Every test is chosen, because tests/changed/areas.mjs lacks: ${unknown.join(' ')}`);
-  console.log('Tiers: scripts');
+  console.log('The JavaScript unit tests always run.');
   if (suites.length > 0) console.log(`Suites: ${suites.join(' ')}`);
   if (browser.length > 0) console.log(`Browser tests: ${browser.join(' ')}`);
 }

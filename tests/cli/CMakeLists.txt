@@ -23,9 +23,6 @@ set_tests_properties(forgeries PROPERTIES ENVIRONMENT SAWT_PROGRAM=$<TARGET_FILE
 # The one test of a page module that needs the WebAssembly library.
 add_test(NAME check_library COMMAND ${NODE} --test ${PROJECT_SOURCE_DIR}/web/test/unit/check_library.test.js)
 
-# The tier `scripts` runs these with fewer seeds.
-add_test(NAME console_walks COMMAND ${NODE} --test desk_next_step.test.js desk_undo.test.js WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}/web/test/unit)
-
 add_test(NAME wifi_password COMMAND ${NODE} --test ${CMAKE_CURRENT_SOURCE_DIR}/wifi_password_test.mjs)
 set_tests_properties(wifi_password PROPERTIES ENVIRONMENT SAWT_PROGRAM=$<TARGET_FILE:sawt>)
 

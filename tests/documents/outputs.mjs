@@ -9,6 +9,7 @@ import { unzipped } from '../plan/word_file.mjs';
 import { admin, call, readJson, request } from '../support/http.mjs';
 import { runCommand } from '../support/program.mjs';
 import { startProcess } from '../support/server.mjs';
+import { serverNow } from '../support/server_clock.mjs';
 import { htmlText } from './html_text.mjs';
 import { slidesText, wordText, workbookText } from './office_text.mjs';
 
@@ -33,7 +34,7 @@ export async function serve(t, { archive, code }, path) {
   const data = join(path, 'data');
   execFileSync('tar', ['-xzf', archive, '--no-same-owner', '-C', path]);
   const clock = new Shim(data, join(path, 'clock'));
-  clock.setClock(TODAY - Date.now());
+  clock.setClock(TODAY - serverNow());
   clock.close();
   const { ready } = await startProcess(t, ['--data', data], { env: { ...clock.env, TZ: ZONE } });
   const { workshops } = await (await admin(ready, 'workshops')).json(),

@@ -1,4 +1,4 @@
-# Checks for every C++ file that is not listed in exempt.txt. `./dev test lint` runs them through tidy.mjs.
+# Checks for every C++ file that is not listed in exempt.txt. `./dev test quick lint` runs them through tidy.mjs.
 # The exclusions after the empty line are the checks that clang-tidy 14 lacks, so that versions 14 to 22 run the same ones.
 Checks: >
   -*,

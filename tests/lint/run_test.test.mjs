@@ -32,12 +32,17 @@ test('a sanitizer report fails a test that exits with 0', () => {
   }
 });
 
+test('a failed hook fails a test that exits with 0', () => {
+  assert.equal(run(['echo', '  ✖ a suite (3ms)']).status, 1);
+});
+
 test('an unexpected skip fails only in a strict run', () => {
   const skipping = [process.execPath, '-e', "require('node:test')('sample', { skip: true }, () => {})"];
   for (const [command, status] of [
     [['sh', '-c', 'exit 77'], 77],
     [['echo', '  skipped: no program'], 0],
     [skipping, 0],
+    [['echo', 'ℹ pass 0'], 0],
   ]) {
     assert.equal(run(command).status, status);
     assert.equal(run(command, strict).status, 1);

@@ -12,6 +12,7 @@ import { connect, Facilitator } from '../support/client.mjs';
 import { need } from '../support/packages.mjs';
 import { runAsync, scratchFolder } from '../support/program.mjs';
 import { Server } from '../support/server.mjs';
+import { serverNow } from '../support/server_clock.mjs';
 import { changesOf, projectsOf, readRegister, record } from './register.mjs';
 import { written } from './strategy_day.mjs';
 import { DAY_MS, news, trackedDay } from './tracked_day.mjs';
@@ -119,7 +120,7 @@ test('a year later, page, report, ZIP, Word file and workbook agree on statuses,
     rowsOf('Timeline').map((row) => row[3]),
     timeline,
   );
-  assert.ok(rowsOf('Timeline')[0][0] - Date.now() > 364 * DAY_MS);
+  assert.ok(rowsOf('Timeline')[0][0] - serverNow() > 364 * DAY_MS);
 });
 
 test('the day’s check code still proves the votes, and the recount keeps the group work closed', async () => {

@@ -6,6 +6,7 @@ import { test } from 'node:test';
 
 import { Facilitator, Voter } from '../support/client.mjs';
 import { Server } from '../support/server.mjs';
+import { serverNow } from '../support/server_clock.mjs';
 import { until } from '../support/until.mjs';
 
 const TABLES = ['1', '2', '3', '4', '5', '6'];
@@ -66,7 +67,7 @@ test('killed while six tables write: clock, tiles and sheets are as before', asy
   await desk.act('countdown', { item: 'tables', seconds: 2700, then: 'warn' });
   desk.close();
   const before = await wall(running);
-  assert.ok(before.ends > Date.now());
+  assert.ok(before.ends > serverNow());
 
   const hall = TABLES.map(() => new Voter(running, null));
   t.after(() => hall.forEach((voter) => voter.stop()));

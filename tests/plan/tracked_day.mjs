@@ -1,5 +1,6 @@
 // A strategy day whose plan is corrected and translated the next morning, and whose progress is then recorded.
 
+import { serverNow } from '../support/server_clock.mjs';
 import { StrategyDay } from './strategy_day.mjs';
 
 export const DAY_MS = 86_400_000;
@@ -11,7 +12,7 @@ export const news = { first: 'وصل الجهاز <b>', french: 'L’appareil es
  */
 export async function trackedDay(t, beforeProgress) {
   const day = await StrategyDay.open(t),
-    inDays = (days) => new Date(Date.now() + days * DAY_MS).toISOString().slice(0, 10),
+    inDays = (days) => new Date(serverNow() + days * DAY_MS).toISOString().slice(0, 10),
     bases = {};
   async function edit(option, set) {
     bases[option] = (await day.desk.act('project', { item: 'tables', option, base: bases[option] ?? 0, set })).entry;

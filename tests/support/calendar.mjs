@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { Shim } from '../faults/shim.mjs';
 import { Facilitator } from './client.mjs';
 import { scratchFolder } from './program.mjs';
+import { serverNow } from './server_clock.mjs';
 
 export class Calendar {
   #shim;
@@ -24,7 +25,7 @@ export class Calendar {
   /** Sets the clock to the morning of that day. @param {string} day */
   #set(day) {
     this.today = day;
-    this.#shim.setClock(Date.parse(`${day}T08:00:00Z`) - Date.now());
+    this.#shim.setClock(Date.parse(`${day}T08:00:00Z`) - serverNow());
   }
 
   /**

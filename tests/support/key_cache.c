@@ -1,6 +1,6 @@
 /* Spares a test's server the generation of its RSA key, which takes more processor time than the rest of a short test.
  *
- *   SAWT_KEY_FILE=/a/file LD_PRELOAD=./libkey_cache.so sawt serve
+ *   SAWT_KEY_FILE=/a/file LD_PRELOAD=./libtest_preload.so sawt serve
  *
  * The key is read from that file. If there is none, it is generated as usual and stored there. */
 #define _GNU_SOURCE

@@ -6,12 +6,21 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 import { top } from './packages.mjs';
+import { clock_shift_ms } from './server_clock.mjs';
 import { timeLimit } from './time_limit.mjs';
 
 export const program = process.env.SAWT_PROGRAM ?? join(top, 'build/release/sawt');
 
 /** On Windows, Node.js has no signal that a program can handle. */
 export const stopSignal = process.platform === 'win32' ? 'SIGKILL' : 'SIGTERM';
+
+/** Adds the library in SAWT_PRELOAD, built from clock_shift.c and key_cache.c. @param {NodeJS.ProcessEnv} env */
+function withPreload(env) {
+  const library = process.env.SAWT_PRELOAD;
+  if (!library) return env;
+  const LD_PRELOAD = [env.LD_PRELOAD, library].filter(Boolean).join(':');
+  return { ...env, LD_PRELOAD, SAWT_CLOCK_SHIFT: String(clock_shift_ms / 1000) };
+}
 
 const children = new Set();
 process.once('exit', () => children.forEach((child) => child.kill('SIGKILL')));
@@ -37,7 +46,10 @@ export class ProgramProcess {
   constructor(args, { env, build = program } = {}) {
     if (!existsSync(build)) throw new Error(`${build} is not built: run ./dev build release, or set SAWT_PROGRAM`);
     this.started_ms = performance.now();
-    this.child = spawn(build, args, { stdio: ['ignore', 'pipe', 'pipe'], env: { ...process.env, ...env } });
+    this.child = spawn(build, args, {
+      stdio: ['ignore', 'pipe', 'pipe'],
+      env: withPreload({ ...process.env, ...env }),
+    });
     children.add(this.child);
     this.child.stdout.setEncoding('utf8').on('data', (text) => (this.stdout += text));
     this.child.stderr.setEncoding('utf8').on('data', (text) => (this.stderr += text));
@@ -93,7 +105,8 @@ export function failRun(what, output) {
  * @param {import('node:child_process').SpawnSyncOptions} [options]
  */
 export function runCommand(args, options = {}) {
-  const result = spawnSync(program, args, { timeout: timeLimit(120_000), maxBuffer: 2 ** 28, ...options });
+  const env = withPreload(options.env ?? process.env),
+    result = spawnSync(program, args, { timeout: timeLimit(120_000), maxBuffer: 2 ** 28, ...options, env });
   if (result.error) throw result.error;
   const [command, errors] = [['sawt', ...args].join(' '), String(result.stderr)];
   if (hasSanitizerReport(errors)) failRun(`${command} printed a sanitizer report`, errors);

@@ -11,12 +11,10 @@ import { failRun, hasSanitizerReport, ProgramProcess, scratchFolder, stopSignal 
 
 let starts = 0;
 
-/** Adds the library in SAWT_KEY_CACHE, built from key_cache.c. Each start takes the next of 32 keys, so a restart has another. */
+/** Names a file for key_cache.c. Each start takes the next of 32 keys, so a restart has another. */
 function withKeyCache(env = {}) {
-  const library = process.env.SAWT_KEY_CACHE;
-  if (!library) return env;
-  const LD_PRELOAD = [env.LD_PRELOAD ?? process.env.LD_PRELOAD, library].filter(Boolean).join(':');
-  return { ...env, LD_PRELOAD, SAWT_KEY_FILE: `${library}.${starts++ % 32}.pem` };
+  const library = process.env.SAWT_PRELOAD;
+  return library ? { ...env, SAWT_KEY_FILE: `${library}.${starts++ % 32}.pem` } : env;
 }
 
 /** One run of `sawt serve`. The caller judges how it ends. */

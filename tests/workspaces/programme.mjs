@@ -5,6 +5,7 @@ import assert from 'node:assert/strict';
 import { agendaOf } from '../support/agenda.mjs';
 import { connect, Facilitator } from '../support/client.mjs';
 import { admin, create } from '../support/http.mjs';
+import { serverNow } from '../support/server_clock.mjs';
 
 /** A ready line in which a link's key replaces the admin key, for `admin` and `create`. */
 export const using = (ready, { key }) => ({ listen: ready.listen, admin_key: key });
@@ -32,7 +33,7 @@ export const addWatchLink = (ready, { code }, more) =>
 /** The address of a watch link's socket, in the form that `Connection.open` takes. */
 export const watched = ({ listen }, { token }) => ({ listen, code: `watch/${token}` });
 
-export const inDays = (days) => new Date(Date.now() + days * 86_400_000).toISOString().slice(0, 10);
+export const inDays = (days) => new Date(serverNow() + days * 86_400_000).toISOString().slice(0, 10);
 
 export const THEMES = {
   lab: { ar: 'مختبر فحص', en: 'Testing laboratory' },

@@ -1,6 +1,6 @@
 // Keeps a screenshot and the errors of each page of a failed test.
 
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 
@@ -13,8 +13,13 @@ import { timeLimit } from '../../support/time_limit.mjs';
 const pages = new WeakMap();
 let saved = 0;
 
-/** @param {string} file a test file */
-export const failureFolder = (file) => join(top, 'build/browser/failures', basename(file, '.test.mjs'));
+const folder = join(top, 'build/browser/failures', basename(process.argv[1], '.test.mjs'));
+const clear = () => rmSync(folder, { recursive: true, force: true });
+clear();
+process.once('exit', (code) => {
+  if (code === 0) clear();
+  else if (saved > 0) console.log(`Screenshots and page errors: ${folder}`);
+});
 
 /** Remembers the pages that a browser context opens, and returns the context. @param {TestContext} t @param {any} context */
 export function watchPages(t, context) {
@@ -28,15 +33,14 @@ export function watchPages(t, context) {
 }
 
 /**
- * Before Node.js 20.12 a hook cannot tell whether its test passed. Then every test's pages are saved, and run.mjs deletes those of a
- * file that passed.
+ * Before Node.js 20.12 a hook cannot tell whether its test passed. Then every test's pages are saved, and deleted if the whole
+ * file passes.
  * @param {TestContext} t @param {TestContext} [owner] the test that opened the pages, if `t` is its subtest
  */
 export async function savePagesIfFailed(t, owner = t) {
   if (t.passed || !t.name) return;
   for (const page of pages.get(owner) ?? []) {
-    const folder = failureFolder(process.argv[1]),
-      path = join(folder, `${++saved}-${t.name.replace(/\W+/g, '-').slice(0, 80)}`);
+    const path = join(folder, `${++saved}-${t.name.replace(/\W+/g, '-').slice(0, 80)}`);
     mkdirSync(folder, { recursive: true });
     const problems = await Promise.race([
       page.screenshot(`${path}.png`, { animations: 'allow', caret: 'initial' }).then(

@@ -1,8 +1,8 @@
-// What the default run covers, and what is left to the full run (SAWT_FULL=1, or `run.mjs --full`).
+// What the default run covers, and what is left to the full run (SAWT_FULL=1).
 
 import { engines } from '../engines/index.mjs';
 
-export const isFull = ['SAWT_FULL', 'SAWT_EVERYWHERE'].some((name) => !['', '0'].includes(process.env[name] ?? ''));
+export const isFull = process.env.SAWT_FULL === '1';
 
 /**
  * The engines of a suite: those named by default, all in a full run. An engine named in SAWT_ENGINES runs every suite that it can.

@@ -2,7 +2,7 @@
 
 const reported = new Set();
 
-/** Prints a line that run.mjs lists among the expected skips. @param {string} check @param {string} reason */
+/** Prints a line that run_test.sh lists among the expected skips. @param {string} check @param {string} reason */
 export function reportSkip(check, reason) {
   const line = `check skipped: ${check} (${reason})`;
   if (!reported.has(line)) console.log(line);

@@ -8,7 +8,7 @@ import { examine } from '../../check/examine.js';
 import { openLibrary } from '../../check/library.js';
 import { canonical, entries, logKey, seal } from './sealed_log.js';
 
-// ./dev library makes it, and ./dev test suites calls that first. Who builds without it tests without it, and only by saying so.
+// ./dev library makes it, and ./dev test extended calls that first. Who builds without it tests without it, and only by saying so.
 const skip = process.env.SAWT_LIBRARY === 'no';
 const program = skip ? new Uint8Array() : readFileSync(new URL('../../../build/wasm/record.wasm', import.meta.url));
 const test = (/** @type {string} */ name, /** @type {() => Promise<void>} */ run) => each(name, { skip }, run);

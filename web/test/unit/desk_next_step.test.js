@@ -1,12 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { isShort } from '../../../tests/support/long_cases.mjs';
 import { createModelServer } from './next_step/model_server.js';
 import { DETOURS, STATES_PER_WALK, agendaOf, walk } from './next_step/walk.js';
 
-const [FIRST, COUNT] = (process.env.SAWT_WALKS ?? (process.env.SAWT_SHORT === '1' ? '0+75' : '0+400'))
-  .split('+')
-  .map(Number);
+const [FIRST, COUNT] = (process.env.SAWT_WALKS ?? (isShort ? '0+75' : '0+400')).split('+').map(Number);
 
 test(`from ${COUNT * STATES_PER_WALK} states, Next and its choices reach the end with no refusal, loop or empty screen`, async () => {
   const seen = {};

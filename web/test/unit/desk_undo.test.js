@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { isShort } from '../../../tests/support/long_cases.mjs';
 import { createEditor } from '../../desk/prepare/editor.js';
 import { withValue } from '../../desk/prepare/item_draft.js';
 import { newVote } from '../../desk/prepare/paste_options.js';
@@ -105,7 +106,7 @@ test('Undo in the last option of a new vote leaves the vote', async () => {
   );
 });
 
-const SEEDS = process.env.SAWT_SHORT === '1' ? 10 : 60;
+const SEEDS = isShort ? 10 : 60;
 
 test('every state that was shown as saved is reached again by Undo, and by Redo', async () => {
   let states = 0;
