@@ -135,7 +135,7 @@ inEachEngine(
 inEachEngine(
   "the phone's page",
   (place) => {
-    test('comes in one answer of 32 KB at most, and nothing else is needed for a vote', async (t) => {
+    test('comes in one answer of 40,000 bytes at most, and nothing else is needed for a vote', async (t) => {
       const running = await server(t, agenda());
       const byWire = await facilitator(t, running);
       await byWire.act('open', { item: 'one' });
