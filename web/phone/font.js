@@ -2,6 +2,7 @@
 // paper must not wait for the beauty of its letters.
 
 import { LANGUAGES } from '../shared/languages.js';
+import { beginPending, whilePending } from '../shared/pending.js';
 import { SELDOM_MS, pauseAfter } from '../shared/retry.js';
 import { ballotForm } from './keep_still.js';
 
@@ -15,7 +16,11 @@ export function loadFont(lang) {
   if (asked || LANGUAGES[lang]?.script !== 'Arab' || !document.fonts) return;
   asked = true;
   const later = window.requestIdleCallback ?? ((/** @type {() => void} */ run) => setTimeout(run, 200));
-  later(() => fetchFont(4)); // nobody waits for it, so its pauses begin with seconds
+  const end = beginPending();
+  later(() => {
+    fetchFont(4); // nobody waits for it, so its pauses begin with seconds
+    end();
+  });
 }
 
 /** Another font can break lines elsewhere. It has to wait if that would move an option. @param {FontFace} font */
@@ -38,5 +43,7 @@ function fetchFont(failures) {
     unicodeRange:
       'U+0600-06EF, U+06FA-06FF, U+0750-077F, U+0870-08FF, U+200C-200E, U+2010-2011, U+FB50-FDFF, U+FE70-FEFC',
   });
-  cairo.load().then(useFont, () => setTimeout(() => fetchFont(failures + 1), pauseAfter(failures, SELDOM_MS)));
+  whilePending(cairo.load()).then(useFont, () =>
+    setTimeout(() => fetchFont(failures + 1), pauseAfter(failures, SELDOM_MS)),
+  );
 }

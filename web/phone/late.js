@@ -3,6 +3,7 @@
 // the phone. They are fetched one after the other, most urgent first, as soon as the agenda shows that they will be needed:
 // bad Wi-Fi then costs a wait between votes and not in one. A failure is tried again until it works.
 
+import { beginPending } from '../shared/pending.js';
 import { pauseAfter } from '../shared/retry.js';
 
 /** The packing puts the addresses here that may be kept for ever. @type {Record<string, string>} */
@@ -66,6 +67,7 @@ export function createLate(arrived, changed, fetchOne = load, later = setTimeout
     if (working) return;
     working = true;
     for (let name; (name = wanted.find((one) => !there.has(one)));) {
+      const end = beginPending();
       try {
         const part = await Promise.race([
           fetchOne(name, tries),
@@ -79,6 +81,7 @@ export function createLate(arrived, changed, fetchOne = load, later = setTimeout
       } catch {
         tries++;
       }
+      end();
       changed();
       if (tries)
         await new Promise((done) => {

@@ -4,6 +4,7 @@ import { IMAGE_ACTIONS, NOT_DRAWN, drawChart, exportChart } from '../shared/char
 import { imageUrlOf } from '../shared/chart_png.js';
 import { el, setAttr, setShown, setText } from '../shared/dom.js';
 import { fileNameOf } from '../shared/file_name.js';
+import { whilePending } from '../shared/pending.js';
 import { tallyOf } from '../shared/store.js';
 
 /** @param {import('../shared/i18n.js').I18n} i18n */
@@ -64,7 +65,7 @@ export function createChartFigure(i18n) {
     drawn_key = key;
     setText(status, '');
     const attempt = (drawn = drawChart({ ...subject, by_group: by_group.checked })),
-      chart = await attempt.catch(() => undefined);
+      chart = await whilePending(attempt).catch(() => undefined);
     if (attempt !== drawn || key !== drawn_key) return;
     setAttr(image, 'src', chart ? imageUrlOf(chart) : null);
     setShown(root, chart !== null || by_group.checked);

@@ -1,6 +1,7 @@
 // Fetches the messages of a language that is not built into the projector or the console.
 
 import { LANGS, catalogueOf } from './languages.js';
+import { whilePending } from './pending.js';
 import { pauseAfter } from './retry.js';
 
 /** @typedef {'phone' | 'stage' | 'stock'} Part see web/build/catalogue_files.mjs */
@@ -28,7 +29,7 @@ export function createCatalogueLoader(part, onSettled) {
     /** @type {import('./i18n.js').Book} */
     let book = {};
     try {
-      book = await fetchCatalogue(part, catalogue);
+      book = await whilePending(fetchCatalogue(part, catalogue));
     } catch {
       setTimeout(() => load(catalogue, failures + 1), pauseAfter(failures + 1));
     }

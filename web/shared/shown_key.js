@@ -5,6 +5,7 @@
 import { hmac } from '@noble/hashes/hmac';
 import { sha256 } from '@noble/hashes/sha2';
 import { fromBase64, toBase64 } from './bytes.js';
+import { whilePending } from './pending.js';
 
 const encoder = new TextEncoder();
 
@@ -49,7 +50,10 @@ function answerToRequest(key, lines, body) {
 export const linkPrefix = (key) => /^(manager|viewer)-[\da-f]{8}-/.exec(key)?.[0] ?? '';
 
 /** A request that shows a key by a ticket, which is good for it alone. @param {string} key @param {string} path @param {RequestInit} [init] */
-export async function fetchWith(key, path, init = {}) {
+export const fetchWith = (key, path, init = {}) => whilePending(fetchWithTicket(key, path, init));
+
+/** @param {string} key @param {string} path @param {RequestInit} init */
+async function fetchWithTicket(key, path, init) {
   const { number } = await (await fetch('/api/number', { cache: 'no-store', signal: init.signal })).json(),
     ticket = `${number}.${linkPrefix(key)}${answerToRequest(key, [number, init.method ?? 'GET', path], init.body)}`;
   return fetch(path, { cache: 'no-store', ...init, headers: { ...init.headers, Authorization: `Bearer ${ticket}` } });

@@ -1,6 +1,7 @@
 // What a page knows of the workshop: a state, and a pure function that folds each message of the server into it.
 // A welcome replaces everything, a change replaces the items it carries, and old news never overwrites newer.
 
+import { beginPending } from './pending.js';
 import { ASKED, CHANGE, JOIN, PROJECTS, QUESTIONS, RECEIPT, ROOM, SHEET, TALLY, WELCOME } from './wire.js';
 
 /** @typedef {import('./wire.js').Item} Item */
@@ -191,8 +192,10 @@ export function createStore(show, soon = (run) => void requestAnimationFrame(run
   const schedule = () => {
     if (due) return;
     due = true;
+    const end = beginPending();
     soon(() => {
       due = false;
+      end();
       show(state);
     });
   };

@@ -1,6 +1,7 @@
 // Loads and decodes slide images before they are shown, so that turning a page never shows a blank frame.
 
 import { imageUrl } from '../shared/images.js';
+import { beginPending } from '../shared/pending.js';
 
 const WAIT_MS = 2500; // the previous view stays this long at most; then the slide's title stands in
 const RETRY_MS = 5000;
@@ -16,9 +17,11 @@ export function createSlideImages(code, changed) {
   /** @param {string} hash @param {SlideImage['status']} status @returns {SlideImage} */
   function load(hash, status) {
     const node = Object.assign(new Image(), { decoding: 'sync', draggable: false, src: imageUrl(code, hash) });
-    const image = { node, status, retryAt: Infinity };
+    const image = { node, status, retryAt: Infinity },
+      end = beginPending();
     const settle = (/** @type {SlideImage['status']} */ now) => {
       clearTimeout(timer);
+      end();
       image.status = now;
       changed();
     };

@@ -3,6 +3,7 @@
 
 import { words } from '#words/cards';
 import { useEffect, useState } from 'preact/hooks';
+import { whilePending } from '../../shared/pending.js';
 import { saveFile } from '../../shared/save_file.js';
 import { openCleanStart } from '../checklist/clean_start.jsx';
 import { isTested } from '../checklist/findings.js';
@@ -154,7 +155,7 @@ function AddCards({ list, task }) {
     setCount('');
   }
   async function importList() {
-    const { openImport } = await import('../roster/roster.jsx').catch(() =>
+    const { openImport } = await whilePending(import('../roster/roster.jsx')).catch(() =>
       Promise.reject(new Error(t('cards_no_answer'))),
     );
     await list.load();

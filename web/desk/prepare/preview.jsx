@@ -3,6 +3,7 @@
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { resultWelcome } from '../../shared/chart_images.js';
 import { languageName } from '../../shared/language_choice.js';
+import { whilePending } from '../../shared/pending.js';
 import { Segmented } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { ProjectorFrame } from '../components/projector_frame.jsx';
@@ -47,7 +48,7 @@ function PhoneFrame({ item, lang }) {
     frame = useRef(/** @type {HTMLIFrameElement | null} */ (null));
   const [phone, setPhone] = useState(/** @type {PhoneModule | 'failed' | null} */ (null));
   useEffect(() => {
-    import('../../phone/preview.js').then(
+    whilePending(import('../../phone/preview.js')).then(
       (module) => setPhone(/** @type {PhoneModule} */ (module)),
       () => setPhone('failed'),
     );

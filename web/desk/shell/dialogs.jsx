@@ -1,5 +1,6 @@
 // The dialogs that commands and buttons open. Commands reach them through `desk.dialogs`, and so stay free of views.
 
+import { whilePending } from '../../shared/pending.js';
 import { openLatecomersDialog } from '../access/latecomers_dialog.jsx';
 import { LinksDialog, TabletDialog } from '../access/links_dialog.jsx';
 import { confirmDialog, showDialog } from '../components/dialog.jsx';
@@ -50,7 +51,7 @@ export function createDialogs(desk) {
     endSurvey: opening(EndDialog),
     useSurvey: () => openUseDialog(desk),
     cards: () =>
-      void import('../cards/cards.jsx').then(
+      void whilePending(import('../cards/cards.jsx')).then(
         ({ openCards }) => openCards(desk, desk.key),
         () => desk.notices.refuse(t('no_answer')),
       ),

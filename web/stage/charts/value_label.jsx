@@ -3,6 +3,7 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 
 import { toNumber } from '../../shared/numbers.js';
+import { beginPending } from '../../shared/pending.js';
 import { useProjector } from '../context.js';
 import { memo } from '../memo.js';
 import { Text } from './chart.jsx';
@@ -77,13 +78,18 @@ function useCountUp(value, delay_ms) {
     if (still || is_busy || !Number.isInteger(value) || Math.abs(value - from) < 2) return setShown(null);
     let step = 0,
       timer = 0;
+    const end = beginPending();
     const count = () => {
       step += 1;
       setShown(step < COUNT_STEPS ? Math.round(value - (value - from) * (1 - step / COUNT_STEPS) ** 2) : null);
       if (step < COUNT_STEPS) timer = setTimeout(count, COUNT_STEP_MS);
+      else end();
     };
     timer = setTimeout(count, delay);
-    return () => clearTimeout(timer);
+    return () => {
+      clearTimeout(timer);
+      end();
+    };
   }, [value, still]);
   return shown;
 }

@@ -3,6 +3,7 @@
 import { useEffect, useLayoutEffect, useMemo, useReducer, useRef, useState } from 'preact/hooks';
 
 import { afterNextFrame } from '../../shared/frames.js';
+import { beginPending } from '../../shared/pending.js';
 import { stacksIn } from '../../shared/stacks.js';
 import { seriesOfTerm } from '../../shared/term_series.js';
 import { useProjector } from '../context.js';
@@ -27,7 +28,14 @@ function usePlaces(words, box) {
     words: /** @type {SizedWord[]} */ ([]),
     places: /** @type {import('./cloud_layout.js').Places} */ (new Map()),
   });
-  const job = useRef({ placer: /** @type {CloudPlacer | null} */ (null), words, box, done: '', timer: 0 }).current;
+  const job = useRef({
+    placer: /** @type {CloudPlacer | null} */ (null),
+    words,
+    box,
+    done: '',
+    timer: 0,
+    end() {},
+  }).current;
   Object.assign(job, { words, box });
   useEffect(() => {
     function start() {
@@ -43,13 +51,21 @@ function usePlaces(words, box) {
         job.timer = step.done ? 0 : setTimeout(work);
         if (!step.done) return;
         job.done = key;
+        job.end();
         setShown({ words: taken, places: step.value });
       };
+      job.end = beginPending();
       job.timer = setTimeout(work);
     }
     start();
   });
-  useEffect(() => () => clearTimeout(job.timer), [job]);
+  useEffect(
+    () => () => {
+      clearTimeout(job.timer);
+      job.end();
+    },
+    [job],
+  );
   return shown;
 }
 
@@ -99,7 +115,9 @@ function Words({ words }) {
   useLayoutEffect(() => {
     if (budget.is_waiting || budget.left === budget.each_frame) return;
     budget.is_waiting = true;
+    const end = beginPending();
     afterNextFrame((took_ms) => {
+      end();
       const grows = budget.is_behind && took_ms < TASK_MS;
       budget.left = budget.each_frame = grows ? Math.min(CHANGES.most, budget.each_frame * 2) : CHANGES.least;
       budget.is_waiting = false;
