@@ -6,8 +6,9 @@ import { test } from 'node:test';
 import { agendaOf, poll } from '../support/agenda.mjs';
 import { assistantKey } from '../support/assistant.mjs';
 import { connect } from '../support/client.mjs';
-import { settle, violationsWherePossible } from './room/axe.mjs';
+import { violationsWherePossible } from './room/axe.mjs';
 import { Desk } from './room/people.mjs';
+import { settle } from './room/settle.mjs';
 import { facilitator, inEachEngine, server } from './room/suite.mjs';
 
 const has = (selector) => !!document.querySelector(selector);

@@ -18,8 +18,9 @@ import { until } from '../support/until.mjs';
 import { listed, prepare } from '../transfer/workshops.mjs';
 import { violations } from './room/axe.mjs';
 import { Desk, Stage } from './room/people.mjs';
+import { settle } from './room/settle.mjs';
 import { facilitator, inEachEngine, server } from './room/suite.mjs';
-import { readPage, whenDrawn } from './whole_workshop/page_probes.mjs';
+import { readPage } from './whole_workshop/page_probes.mjs';
 
 const folder = join(top, 'build/screenshots/beyond-the-room');
 
@@ -32,7 +33,7 @@ const seesText = (person, selector, text = '') =>
   );
 
 async function checkPage({ page }, name, is_fixed = false) {
-  await page.eval(whenDrawn);
+  await settle(page);
   mkdirSync(folder, { recursive: true });
   await page.raw.screenshot({ path: join(folder, `${name}.png`) });
   const { faults } = await page.eval(readPage, { address: '', is_fixed, changing: '[data-changing]' });

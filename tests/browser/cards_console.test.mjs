@@ -10,7 +10,7 @@ import { csvOf, encoded, xlsxOf } from '../../web/test/unit/spreadsheets.js';
 import { connect } from '../support/client.mjs';
 import { admin } from '../support/http.mjs';
 import { cardCodes, seesElement } from './room/audience.mjs';
-import { settle, violations } from './room/axe.mjs';
+import { violations } from './room/axe.mjs';
 import { entersMode } from './room/editor.mjs';
 import { Desk, Phone } from './room/people.mjs';
 import { facilitator, inEachEngine, server } from './room/suite.mjs';
@@ -233,7 +233,6 @@ inEachEngine(
       await seesTotal(desk, 'issued', 2);
       await seesClosed(desk, 'roster');
 
-      await settle(desk.page);
       assert.deepEqual(await violations(desk.page), []);
 
       await desk.click('[data-card="2"] [data-act="open-card"]');

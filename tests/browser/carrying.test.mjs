@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { settle, violations } from './room/axe.mjs';
+import { violations } from './room/axe.mjs';
 import { byKeys, opensDay, optionsOn, textsOf } from './room/day.mjs';
 import { sampled } from './room/sampling.mjs';
 import { facilitator, inEachEngine } from './room/suite.mjs';
@@ -48,7 +48,6 @@ inEachEngine(
       assert.deepEqual([first, rest.length], ['مختبر فحص', 6]);
       for (const lang of sampled(['en', 'fr', 'es', 'ar'], ['es', 'ar'])) {
         await desk.setsLanguage(lang);
-        await settle(desk.page);
         assert.deepEqual(await violations(desk.page), [], lang);
       }
       // One is left out, another one gets better words; the source of both stays.

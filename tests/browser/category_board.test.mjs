@@ -5,9 +5,10 @@ import { test } from 'node:test';
 
 import { agenda } from './room/agenda.mjs';
 import { ideasVote, seesElement, swot } from './room/audience.mjs';
-import { settle, violationsWherePossible } from './room/axe.mjs';
+import { violationsWherePossible } from './room/axe.mjs';
 import { Phone, Stage } from './room/people.mjs';
 import { press } from './room/pictures.mjs';
+import { settle } from './room/settle.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
 /** The texts that can be seen, by category; what is cut off or too small to read is marked. */

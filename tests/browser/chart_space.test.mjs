@@ -4,9 +4,10 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { test } from 'node:test';
 
-import { settle, violations } from './room/axe.mjs';
+import { violations } from './room/axe.mjs';
 import { Desk, Stage } from './room/people.mjs';
 import { chartRows, outside } from './room/pictures.mjs';
+import { settle } from './room/settle.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
 const SIZES = [

@@ -4,9 +4,10 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { until } from '../support/until.mjs';
-import { settle, violations } from './room/axe.mjs';
+import { violations } from './room/axe.mjs';
 import { Stage } from './room/people.mjs';
 import { chartRows, outside, press } from './room/pictures.mjs';
+import { settle } from './room/settle.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
 const texts = (pairs) => pairs.map(([ar, en], at) => ({ id: `o${at}`, text: { ar, en } }));

@@ -13,8 +13,9 @@ import { top } from '../support/packages.mjs';
 import { Server } from '../support/server.mjs';
 import { until } from '../support/until.mjs';
 import { agenda } from './room/agenda.mjs';
-import { colours, settle, violations } from './room/axe.mjs';
+import { colours, violations } from './room/axe.mjs';
 import { isFull, rotated } from './room/sampling.mjs';
+import { settle } from './room/settle.mjs';
 import { errorsOf } from './room/skipped_checks.mjs';
 import { atEnd, inEachEngine } from './room/suite.mjs';
 

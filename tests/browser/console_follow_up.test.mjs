@@ -5,7 +5,7 @@ import { test } from 'node:test';
 
 import { StrategyDay } from '../plan/strategy_day.mjs';
 import { until } from '../support/until.mjs';
-import { settle, violations } from './room/axe.mjs';
+import { violations } from './room/axe.mjs';
 import { Desk } from './room/people.mjs';
 import { entersPeriod, savesPeriod } from './room/plan_steps.mjs';
 import { emptyAgenda, savedAgenda, savesDialog } from './room/presenting.mjs';
@@ -60,7 +60,6 @@ inEachEngine(
       );
       assert.equal(await second.page.eval((where) => document.querySelector(where).value, NEWS), 'وصل الجهاز');
       assert.deepEqual(await timelineOf(t, running), [['in-progress', 'طلبنا ثلاثة عروض', undefined]]);
-      await settle(second.page);
       assert.deepEqual(await violations(second.page), []);
       await second.click('[data-act="keep-mine"]');
       await savesPeriod(second);
@@ -91,7 +90,6 @@ inEachEngine(
       assert.deepEqual(await timelineOf(t, running), [['in-progress', 'وصل الجهاز', { fr: 'Appareil reçu' }]]);
       await first.setsLanguage('fr');
       await seesNews('Appareil reçu');
-      await settle(first.page);
       assert.deepEqual(await violations(first.page), []);
       await changesNews(() => first.click('[data-act="news-withdraw"]'));
       assert.deepEqual(await timelineOf(t, running), [['in-progress', undefined, undefined]]);

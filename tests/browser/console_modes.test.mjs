@@ -5,9 +5,10 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 
 import { agenda } from './room/agenda.mjs';
-import { settle, violations } from './room/axe.mjs';
+import { violations } from './room/axe.mjs';
 import { editsItem } from './room/editor.mjs';
 import { Desk, Phone, Stage } from './room/people.mjs';
+import { settle } from './room/settle.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
 const SIZES = [
@@ -185,7 +186,6 @@ inEachEngine(
         await settle(desk.page);
         for (const mode of ['results', 'present']) {
           await desk.switchesTo(mode);
-          await settle(desk.page);
           assert.deepEqual(await violations(desk.page), [], `${mode} at ${width}`);
           const overflow = await desk.page.eval(() => {
             const { scrollWidth, scrollHeight } = document.documentElement;

@@ -7,7 +7,7 @@ import { test } from 'node:test';
 import { seed } from '../support/random.mjs';
 import { until } from '../support/until.mjs';
 import { ideasVote, questionsOf, submits } from './room/audience.mjs';
-import { settle, violations } from './room/axe.mjs';
+import { violations } from './room/axe.mjs';
 import { editsItem, entersMode, saves } from './room/editor.mjs';
 import { Desk } from './room/people.mjs';
 import {
@@ -47,7 +47,6 @@ function noisePng(side, state) {
 }
 
 async function isAccessible(desk) {
-  await settle(desk.page);
   assert.deepEqual(await violations(desk.page), []);
 }
 

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 
 import { until } from '../support/until.mjs';
 import { seesElement } from './room/audience.mjs';
-import { settle, violations } from './room/axe.mjs';
+import { violations } from './room/axe.mjs';
 import { textsOf } from './room/day.mjs';
 import { pastes } from './room/editor.mjs';
 import { Desk } from './room/people.mjs';
@@ -39,7 +39,6 @@ inEachEngine(
       await desk.tabTo('[data-act="save"]');
       await page.press('Enter');
       await desk.sees('the mistake has the focus', (at) => document.activeElement.matches(at), field('accent'));
-      await settle(page);
       assert.deepEqual(await violations(page), []);
 
       await desk.click('[data-act="accent-reset"]');
@@ -61,7 +60,6 @@ inEachEngine(
       await desk.click('[data-act="save"]');
       assert.match(await seesElement(desk, '[data-part="conflict"]'), /Theirs/);
       assert.deepEqual(await textsOf(desk.page, field('title')), ['Mine']);
-      await settle(desk.page);
       assert.deepEqual(await violations(desk.page), []);
       await savesDialog(desk, 'conflict-mine');
       assert.equal((await savedAgenda(running)).title, 'Mine');

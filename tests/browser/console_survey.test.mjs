@@ -5,7 +5,7 @@ import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 
 import { until } from '../support/until.mjs';
-import { settle, violations } from './room/axe.mjs';
+import { violations } from './room/axe.mjs';
 import { addsVote, editsItem, entersMode, saves, unfolds } from './room/editor.mjs';
 import { savedAgenda, savesDialog } from './room/presenting.mjs';
 import { arrivesInConsole, backToStart, createFromTemplate, openStartPage, pressesOnRow } from './room/start_page.mjs';
@@ -86,7 +86,6 @@ inEachEngine(
       await until('answered, skipped and not reached', async () => JSON.stringify(await progressOf(desk)) === wanted, {
         tell: () => progressOf(desk),
       });
-      await settle(desk.page);
       assert.deepEqual(await violations(desk.page), []);
 
       await losesCommandsAfter(desk, 1);
@@ -102,7 +101,6 @@ inEachEngine(
       await desk.presses('survey-use');
       await desk.click('[data-use="ideas"]');
       await desk.click('dialog [data-option="training"]');
-      await settle(desk.page);
       assert.deepEqual(await violations(desk.page), []);
       const download = desk.page.raw.waitForEvent('download');
       await savesDialog(desk, 'survey-download');

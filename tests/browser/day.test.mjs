@@ -7,10 +7,11 @@ import { test } from 'node:test';
 
 import { compareRounds } from '../../web/recount/compare.js';
 import { replay } from '../../web/recount/replay.js';
-import { settle, violationsWherePossible } from './room/axe.mjs';
+import { violationsWherePossible } from './room/axe.mjs';
 import { byKeys, opensDay, optionsOn } from './room/day.mjs';
 import { Phone } from './room/people.mjs';
 import { few } from './room/sampling.mjs';
+import { settle } from './room/settle.mjs';
 import { facilitator, inEachEngine } from './room/suite.mjs';
 import { bytes, named, numberOf, sheetsOf, tableOf } from './room/taken_home.mjs';
 

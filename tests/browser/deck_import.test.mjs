@@ -8,7 +8,7 @@ import { test } from 'node:test';
 import { wordsOf } from '../../web/words/books.js';
 import { need } from '../support/packages.mjs';
 import { until } from '../support/until.mjs';
-import { settle, violations } from './room/axe.mjs';
+import { violations } from './room/axe.mjs';
 import { choosesInAddMenu, entersMode, saves } from './room/editor.mjs';
 import { annotatedPdf, arabicPdf, encryptedPdf, plainPdf, scansAndFontsPdf } from './room/pdf_files.mjs';
 import { Desk } from './room/people.mjs';
@@ -139,7 +139,6 @@ inEachEngine(
       await desk.page.raw.fill('[data-field="deck-from"]', '١٠٠');
       await waitsForImport(desk, 'long.pdf');
       assert.equal((await thumbnails(desk)).length, 2);
-      await settle(desk.page);
       assert.deepEqual(await violations(desk.page), []);
       await savesDialog(desk, 'deck-save');
       assert.deepEqual(
@@ -229,7 +228,6 @@ inEachEngine(
       await desk.page.type('[data-field="speaker-note"]', 'Pause here');
       await desk.page.type('[data-field="image-alt"]', 'A chart');
       await saves(desk);
-      await settle(desk.page);
       assert.deepEqual(await violations(desk.page), []);
       const before = (await savedAgenda(running)).items[1];
 

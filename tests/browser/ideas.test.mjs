@@ -7,9 +7,10 @@ import { test } from 'node:test';
 
 import { FREELY_WORDED } from '../../web/test/unit/sample_ideas.js';
 import { top } from '../support/packages.mjs';
-import { settle, violations } from './room/axe.mjs';
+import { violations } from './room/axe.mjs';
 import { Desk, Phone, Stage } from './room/people.mjs';
 import { few } from './room/sampling.mjs';
+import { settle } from './room/settle.mjs';
 import { onlyInChromium } from './room/skipped_checks.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
@@ -52,7 +53,6 @@ inEachEngine(
   (place) => {
     async function isClean({ page }, lang = 'ar') {
       if (!onlyInChromium(place, 'accessibility')) return;
-      await settle(page);
       assert.deepEqual(await violations(page), [], lang);
     }
 

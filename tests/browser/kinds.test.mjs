@@ -8,11 +8,12 @@ import { test } from 'node:test';
 
 import { top } from '../support/packages.mjs';
 import { until } from '../support/until.mjs';
-import { settle, violations } from './room/axe.mjs';
+import { violations } from './room/axe.mjs';
 import { kinds, kindsAgenda } from './room/kinds.mjs';
 import { Phone } from './room/people.mjs';
 import { recount } from './room/recount.mjs';
 import { few, isFull, sampled } from './room/sampling.mjs';
+import { settle } from './room/settle.mjs';
 import { errorsOf, onlyInChromium } from './room/skipped_checks.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 

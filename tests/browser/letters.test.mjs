@@ -10,11 +10,11 @@ import { test } from 'node:test';
 import { ballotOf } from '../load/ballots.mjs';
 import { until } from '../support/until.mjs';
 import { agenda, groups } from './room/agenda.mjs';
-import { settle } from './room/axe.mjs';
 import { kindsAgenda } from './room/kinds.mjs';
 import { damagedLetters, farFromNumber } from './room/letters.mjs';
 import { Stage } from './room/people.mjs';
 import { rotated } from './room/sampling.mjs';
+import { settle } from './room/settle.mjs';
 import { atEnd, facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 import { walk } from './room/walk.mjs';
 

@@ -8,10 +8,10 @@ import { test } from 'node:test';
 import { poll } from '../support/agenda.mjs';
 import { top } from '../support/packages.mjs';
 import { until } from '../support/until.mjs';
-import { settle } from './room/axe.mjs';
 import { addsVote, entersMode, saves } from './room/editor.mjs';
 import { Desk, Phone, Stage } from './room/people.mjs';
 import { chartRows, outside } from './room/pictures.mjs';
+import { settle } from './room/settle.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
 const sample = () => JSON.parse(readFileSync(join(top, 'server/agendas/hebron-sample.json'), 'utf8'));

@@ -8,8 +8,9 @@ import { test } from 'node:test';
 
 import { top } from '../support/packages.mjs';
 import { agenda, groups } from './room/agenda.mjs';
-import { colours, settle, violations } from './room/axe.mjs';
+import { colours, violations } from './room/axe.mjs';
 import { few, isFull, rotated } from './room/sampling.mjs';
+import { settle } from './room/settle.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 import { walk } from './room/walk.mjs';
 

@@ -8,9 +8,10 @@ import { assistantKey, assistantLink } from '../support/assistant.mjs';
 import { connect } from '../support/client.mjs';
 import { call } from '../support/http.mjs';
 import { lastRound } from '../support/piles.mjs';
-import { settle, violationsWherePossible } from './room/axe.mjs';
+import { violationsWherePossible } from './room/axe.mjs';
 import { Desk, Phone, Records } from './room/people.mjs';
 import { few } from './room/sampling.mjs';
+import { settle } from './room/settle.mjs';
 import { onlyInChromium } from './room/skipped_checks.mjs';
 import { facilitator, inEachEngine, server } from './room/suite.mjs';
 

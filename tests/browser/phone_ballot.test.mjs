@@ -9,8 +9,8 @@ import { violations } from './room/axe.mjs';
 import { Link } from './room/link.mjs';
 import { Phone } from './room/phone.mjs';
 import { recount } from './room/recount.mjs';
+import { settle } from './room/settle.mjs';
 import { atEnd, facilitator, inEachEngine, server, voters } from './room/suite.mjs';
-import { whenDrawn } from './whole_workshop/page_probes.mjs';
 
 const FIRST_FLIGHT = 10 * 1448; // bytes (RFC 6928)
 const SLIDE = { id: 'slide', kind: 'slide', title: 'A slide' };
@@ -33,7 +33,7 @@ async function openVote(t, name, { first_option = LONG_OPTION, more_items = [], 
 async function newPhone(place, t, look) {
   const phone = new Phone(await (await place.context(t, look)).page());
   await phone.page.viewport(360, 640);
-  await phone.page.eval(whenDrawn);
+  await settle(phone.page);
   return phone;
 }
 
@@ -118,7 +118,7 @@ inEachEngine(
       for (const distance of [20, 40, 60]) await touch('touchMove', { x: x + 100, y: y + 20 - distance });
       await touch('touchEnd');
       await phone.sees('the page has scrolled', () => scrollY > 0);
-      await phone.page.eval(whenDrawn);
+      await settle(phone.page);
       assert.deepEqual(await phone.marked(), {});
     });
 

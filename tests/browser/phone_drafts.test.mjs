@@ -58,7 +58,7 @@ inEachEngine('entered text', (place) => {
       /** What the form must have when it is next shown, and what that is after "Keep my current ideas". */
       let entered = [],
         submitted = [];
-      const settled = () =>
+      const seesForm = () =>
         phone.sees('the form or its receipt is shown', () =>
           /draft|counted/.test(document.querySelector('[data-paper="there"]')?.dataset.state),
         );
@@ -126,7 +126,7 @@ inEachEngine('entered text', (place) => {
         if (await isShown(phone, '[data-word]')) possible.push('type', 'type', 'type', 'type');
         steps.push(step === 0 ? 'type' : random.pick(`step ${step}`, possible));
         await actions[steps.at(-1)]();
-        await settled();
+        await seesForm();
         await phone.isKnown();
         await phone.sees(
           'nothing is on its way',

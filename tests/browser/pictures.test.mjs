@@ -9,11 +9,12 @@ import { test } from 'node:test';
 import { ballotOf } from '../load/ballots.mjs';
 import { top } from '../support/packages.mjs';
 import { groups } from './room/agenda.mjs';
-import { settle, violations } from './room/axe.mjs';
+import { violations } from './room/axe.mjs';
 import { kinds, kindsAgenda, optionIds } from './room/kinds.mjs';
 import { Stage } from './room/people.mjs';
 import { chartRows, face, outside, press } from './room/pictures.mjs';
 import { few, isFull, rotated } from './room/sampling.mjs';
+import { settle } from './room/settle.mjs';
 import { onlyInChromium } from './room/skipped_checks.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 

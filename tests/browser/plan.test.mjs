@@ -12,9 +12,10 @@ import { eventfulDay } from '../plan/eventful_day.mjs';
 import { hostile, StrategyDay, written } from '../plan/strategy_day.mjs';
 import { unzipped } from '../plan/word_file.mjs';
 import { top } from '../support/packages.mjs';
-import { settle, violationsWherePossible } from './room/axe.mjs';
+import { violationsWherePossible } from './room/axe.mjs';
 import { Desk, Records, Stage } from './room/people.mjs';
 import { few } from './room/sampling.mjs';
+import { settle } from './room/settle.mjs';
 import { inEachEngine } from './room/suite.mjs';
 
 const folder = join(top, 'build/screenshots');

@@ -5,10 +5,11 @@ import { test } from 'node:test';
 
 import { until } from '../support/until.mjs';
 import { seesElement } from './room/audience.mjs';
-import { settle, violationsWherePossible } from './room/axe.mjs';
+import { violationsWherePossible } from './room/axe.mjs';
 import { textsOf } from './room/day.mjs';
 import { Desk } from './room/people.mjs';
 import { few } from './room/sampling.mjs';
+import { settle } from './room/settle.mjs';
 import { errorsOf } from './room/skipped_checks.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 

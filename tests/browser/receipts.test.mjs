@@ -10,9 +10,10 @@ import { Voter } from '../support/client.mjs';
 import { top } from '../support/packages.mjs';
 import { until } from '../support/until.mjs';
 import { agenda } from './room/agenda.mjs';
-import { settle, violations } from './room/axe.mjs';
+import { violations } from './room/axe.mjs';
 import { Phone } from './room/people.mjs';
 import { isFull, rotated } from './room/sampling.mjs';
+import { settle } from './room/settle.mjs';
 import { atEnd, facilitator, inEachEngine, server } from './room/suite.mjs';
 import { Witness } from './room/witness.mjs';
 

@@ -6,9 +6,10 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 
 import { agenda } from './room/agenda.mjs';
-import { settle, violationsWherePossible } from './room/axe.mjs';
+import { violationsWherePossible } from './room/axe.mjs';
 import { Desk } from './room/people.mjs';
 import { few } from './room/sampling.mjs';
+import { settle } from './room/settle.mjs';
 import { facilitator, inEachEngine, server } from './room/suite.mjs';
 
 inEachEngine(

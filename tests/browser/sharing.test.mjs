@@ -6,7 +6,7 @@ import { test } from 'node:test';
 
 import { sampleDay } from '../plan/sample_day.mjs';
 import { slidesOf, unzipped } from '../plan/word_file.mjs';
-import { settle, violations } from './room/axe.mjs';
+import { violations } from './room/axe.mjs';
 import { Records } from './room/people.mjs';
 import { inEachEngine } from './room/suite.mjs';
 
@@ -68,7 +68,6 @@ inEachEngine(
       );
       await records.click(`${CARD} [data-act="chart-by-group"]`);
       await showsChart('Tanneries');
-      await settle(records.page);
       assert.deepEqual(await violations(records.page), []);
 
       // A headless browser has no print dialog, so the call itself is observed.

@@ -6,9 +6,10 @@ import { test } from 'node:test';
 import { hostile, StrategyDay } from '../plan/strategy_day.mjs';
 import { agenda } from './room/agenda.mjs';
 import { isShown, seesElement } from './room/audience.mjs';
-import { settle, violationsWherePossible } from './room/axe.mjs';
+import { violationsWherePossible } from './room/axe.mjs';
 import { Stage } from './room/people.mjs';
 import { outside } from './room/pictures.mjs';
+import { settle } from './room/settle.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
 /** Two groups that put the first option first and, if they are opposed, rank the others the other way round. */

@@ -6,12 +6,12 @@ import { test } from 'node:test';
 import { until } from '../support/until.mjs';
 import { agenda } from './room/agenda.mjs';
 import { ideasVote, isShown, seesElement } from './room/audience.mjs';
-import { settle, violationsWherePossible } from './room/axe.mjs';
+import { violationsWherePossible } from './room/axe.mjs';
 import { Stage } from './room/people.mjs';
 import { outside } from './room/pictures.mjs';
+import { settle } from './room/settle.mjs';
 import { onlyInChromium } from './room/skipped_checks.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
-import { whenDrawn } from './whole_workshop/page_probes.mjs';
 
 const samples = (count) =>
   Array.from({ length: count }, (_, at) => ({
@@ -21,7 +21,7 @@ const samples = (count) =>
 
 /** The text and font size of each match on the current page. */
 async function shown({ page }, selector) {
-  await page.eval(whenDrawn);
+  await settle(page);
   return page.eval(
     (where) =>
       [...document.querySelectorAll(where)]
@@ -45,7 +45,7 @@ inEachEngine('text on the projector', (place) => {
     await stage.page.viewport(1920, 1080);
     async function readsAll(selector) {
       await seesElement(stage, selector);
-      await stage.page.eval(whenDrawn);
+      await settle(stage.page);
       const pages = Number(/\d+$/.exec(await seesElement(stage, '#scene .page'))),
         all = [];
       for (let page = 1; page <= pages; page++) {

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { until } from '../support/until.mjs';
-import { settle, violations } from './room/axe.mjs';
+import { violations } from './room/axe.mjs';
 import { Link } from './room/link.mjs';
 import { Phone } from './room/people.mjs';
 import { onlyInChromium } from './room/skipped_checks.mjs';
@@ -66,7 +66,6 @@ inEachEngine('a table that writes', (place) => {
 
     const two = await writer(t, place, running);
     await asks(two, 'lead');
-    await settle(two.page);
     if (onlyInChromium(place, 'accessibility')) assert.deepEqual(await violations(two.page), []);
     await one.presses('next');
     await asks(one, 'lead');
@@ -184,7 +183,6 @@ inEachEngine(
         );
         if (lang) {
           await third.setsLanguage(lang);
-          await settle(third.page);
           assert.deepEqual(await violations(third.page), [], `${lang}: ${selector}`);
         }
         await third.tabTo(selector);

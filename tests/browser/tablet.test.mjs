@@ -5,7 +5,7 @@ import { test } from 'node:test';
 
 import { agendaOf, poll } from '../support/agenda.mjs';
 import { agenda } from './room/agenda.mjs';
-import { settle, violations } from './room/axe.mjs';
+import { violations } from './room/axe.mjs';
 import { Link } from './room/link.mjs';
 import { Phone } from './room/people.mjs';
 import { sampled } from './room/sampling.mjs';
@@ -160,7 +160,6 @@ inEachEngine(
         const tablet = await tabletAt(place, t, running.address('phone', { lang }) + hash);
         const accessible = async (view) => {
           await tablet.seesView(view);
-          await settle(tablet.page);
           assert.deepEqual(await violations(tablet.page), [], view);
         };
         await accessible('rest');

@@ -17,11 +17,12 @@ import {
   holdClusterDay,
   using,
 } from '../workspaces/programme.mjs';
-import { settle, violationsWherePossible } from './room/axe.mjs';
+import { violationsWherePossible } from './room/axe.mjs';
 import { Desk, Stage } from './room/people.mjs';
 import { savesDialog } from './room/presenting.mjs';
 import { savesPeriod } from './room/plan_steps.mjs';
 import { closesProgress, downloadedWorkbook } from './room/projects.mjs';
+import { settle } from './room/settle.mjs';
 import { onlyInChromium } from './room/skipped_checks.mjs';
 import { arrivesInConsole, openStartPage, pressesOnRow } from './room/start_page.mjs';
 import { inEachEngine, server } from './room/suite.mjs';

@@ -4,10 +4,11 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { until } from '../support/until.mjs';
-import { violations, settle } from './room/axe.mjs';
+import { violations } from './room/axe.mjs';
 import { Link } from './room/link.mjs';
 import { Phone } from './room/people.mjs';
 import { sampled } from './room/sampling.mjs';
+import { settle } from './room/settle.mjs';
 import { onlyInChromium } from './room/skipped_checks.mjs';
 import { atEnd, facilitator, inEachEngine, server } from './room/suite.mjs';
 

@@ -9,9 +9,10 @@ import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { launch } from '../browser/engines/chromium.mjs';
-import { onEachProjectorPage, settle, waitForPhoneResult } from '../browser/meaning/pages.mjs';
+import { onEachProjectorPage, waitForPhoneResult } from '../browser/meaning/pages.mjs';
 import { PARTICIPANTS, WORKSHOPS, hold } from '../browser/meaning/votes.mjs';
 import { Phone, Stage } from '../browser/room/people.mjs';
+import { settle } from '../browser/room/settle.mjs';
 import { top } from '../support/packages.mjs';
 import { slideImages } from './slide_images.mjs';
 import { Workshop } from './workshop.mjs';

@@ -10,7 +10,8 @@ import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 
 import { launch } from '../browser/engines/chromium.mjs';
-import { readPage, whenDrawn } from '../browser/whole_workshop/page_probes.mjs';
+import { settle } from '../browser/room/settle.mjs';
+import { readPage } from '../browser/whole_workshop/page_probes.mjs';
 import { top } from '../support/packages.mjs';
 import { until } from '../support/until.mjs';
 import { LAYOUTS } from './layouts.mjs';
@@ -27,20 +28,6 @@ const JOBS = Number(process.env.SAWT_JOBS ?? Math.min(4, availableParallelism())
 /** @template T @param {T[]} list @param {(one: T) => string} keyOf @returns {T[][]} */
 const grouped = (list, keyOf) => [...new Set(list.map(keyOf))].map((key) => list.filter((one) => keyOf(one) === key));
 
-/** In the page: resolves once nothing has changed or moved for a moment, or after three seconds. */
-async function whenStill() {
-  const start = performance.now();
-  let changed = start;
-  const observer = new MutationObserver(() => (changed = performance.now()));
-  observer.observe(document.body, { subtree: true, childList: true, attributes: true, characterData: true });
-  const isMoving = (each) => each.playState === 'running' && each.effect.getComputedTiming().endTime < 3000;
-  while (performance.now() - changed < 80 && performance.now() - start < 3000) {
-    await new Promise((resolve) => requestAnimationFrame(resolve));
-    if (document.getAnimations().some(isMoving)) changed = performance.now();
-  }
-  observer.disconnect();
-}
-
 /** @param {any} page @param {string[]} views */
 function showsView(page, views) {
   const view = () => page.eval(() => document.getElementById('wall')?.dataset.view);
@@ -55,8 +42,7 @@ async function photograph(page, workshop, picture, show) {
   await page.viewport(...size.split('x').map(Number));
   await workshop.act('show', show);
   await showsView(page, LAYOUTS[layout].views);
-  await page.eval(whenDrawn);
-  await page.eval(whenStill);
+  await settle(page);
   const { faults, placeholders } = await page.eval(readPage, {
     address: workshop.address,
     is_fixed: true,

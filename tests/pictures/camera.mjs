@@ -2,13 +2,11 @@
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 
+import { settle } from '../browser/room/settle.mjs';
 import { top } from '../support/packages.mjs';
 
 const QUALITY = 0.8;
-/** Charts are drawn by script, which a screenshot does not wait for. */
-const DRAWING_MS = 1200;
 
 /** @param {string} name @param {string} lang */
 export const fileOf = (name, lang) => `docs/images/${name}${lang === 'en' ? '' : `.${lang}`}.webp`;
@@ -26,8 +24,7 @@ async function encodeWebp(src, quality) {
 
 /** @param {string} [selector] of a part of the page @returns {Promise<Buffer>} a PNG file */
 export async function photograph({ page }, selector) {
-  await sleep(DRAWING_MS);
-  await page.eval(() => document.fonts.ready.then(() => true));
+  await settle(page);
   return selector ? page.raw.locator(selector).screenshot() : page.screenshot();
 }
 

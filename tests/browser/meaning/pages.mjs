@@ -1,29 +1,13 @@
 // The projector, the console, a phone and the results page of one workshop. They stay open while the votes are shown in turn.
 
 import { Desk, Phone, Records, Stage } from '../room/people.mjs';
-import { whenDrawn } from '../whole_workshop/page_probes.mjs';
+import { settle } from '../room/settle.mjs';
 import { readHtmlResult, readProjectorTexts, readSvgChart } from './page_probes.mjs';
 
 /** @typedef {import('./votes.mjs').Vote} Vote */
 /** @typedef {import('./compare.mjs').Reading} Reading */
 
 const namesOf = ({ options }) => Object.fromEntries(options.map(({ id, text }) => [id, text.en]));
-
-/** In the page: resolves once two frames in a row are the same, and nothing moves. */
-async function whenUnchanged() {
-  const isMoving = (each) => each.playState === 'running' && each.effect.getComputedTiming().endTime < 3000;
-  for (let last, same = 0, frames = 0; same < 2 && frames < 300; frames++) {
-    await new Promise((resolve) => requestAnimationFrame(resolve));
-    const now = document.body.innerHTML;
-    same = now === last && !document.getAnimations().some(isMoving) ? same + 1 : 0;
-    last = now;
-  }
-}
-
-export async function settle(page) {
-  await page.eval(whenDrawn);
-  await page.eval(whenUnchanged);
-}
 
 /** @param {Phone} phone @param {string} title */
 export async function waitForPhoneResult(phone, title) {

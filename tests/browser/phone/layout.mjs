@@ -1,6 +1,7 @@
 // The sizes that the phone page is checked at, and what must hold at each.
 
-import { readPage, whenDrawn } from '../whole_workshop/page_probes.mjs';
+import { settle } from '../room/settle.mjs';
+import { readPage } from '../whole_workshop/page_probes.mjs';
 
 const SIZES = { small: [320, 568], usual: [360, 640], landscape: [640, 360], keyboard: [360, 330] };
 
@@ -21,7 +22,7 @@ export async function applyView(phone, { width, height, percent, lang, theme }) 
   await phone.setsLanguage(lang);
   await page.protocol.send('Page.setFontSizes', { fontSizes: { standard: Math.round(0.16 * percent) } });
   await phone.sees('the buttons take taps', () => !document.querySelector('.resting'));
-  await page.eval(whenDrawn);
+  await settle(page);
   await page.eval(() => {
     scrollTo(0, 0);
     dispatchEvent(new Event('resize')); // a browser sends none for another text size

@@ -1,24 +1,8 @@
 // What axe finds on a page as it is, once that has come to rest.
 
-import { until } from '../../support/until.mjs';
 import { axeSource } from '../engines/index.mjs';
+import { settle } from './settle.mjs';
 import { onlyInChromium } from './skipped_checks.mjs';
-
-/** What has begun to move comes to rest, and the font is there. */
-export const settle = (page) =>
-  until('the page is at rest', () =>
-    page.eval(
-      () =>
-        document.fonts.status === 'loaded' &&
-        document
-          .getAnimations()
-          // Firefox never starts a transition inside a closed <details>.
-          .filter(({ effect }) => effect?.target?.checkVisibility?.() !== false)
-          .every(
-            ({ playState, effect }) => playState !== 'running' || effect?.getComputedTiming().iterations === Infinity,
-          ),
-    ),
-  );
 
 const everything = { type: 'tag', values: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'] };
 

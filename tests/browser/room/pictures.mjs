@@ -1,6 +1,7 @@
 // How the tests of the wall's pictures turn them, wait for them, and see whether they fit.
 
-import { readPage, whenDrawn } from '../whole_workshop/page_probes.mjs';
+import { readPage } from '../whole_workshop/page_probes.mjs';
+import { settle } from './settle.mjs';
 
 /** A key as the board sends it, whatever its layout makes of it. */
 export const press = (stage, key, code = key) =>
@@ -19,7 +20,7 @@ export const face = (stage, wanted) =>
 
 /** The texts that are clipped or covered, once the page is drawn. */
 export async function outside(stage) {
-  await stage.page.eval(whenDrawn);
+  await settle(stage.page);
   return (await stage.page.eval(readPage, { address: 'no address', is_fixed: true, changing: 'time' })).faults;
 }
 

@@ -7,6 +7,7 @@ import { until } from '../../support/until.mjs';
 import { addWatchLink } from '../../workspaces/programme.mjs';
 import { entersMode, removesItem } from '../room/editor.mjs';
 import { savesDialog } from '../room/presenting.mjs';
+import { settle } from '../room/settle.mjs';
 import {
   annulRunoff,
   answerTie,
@@ -39,14 +40,13 @@ class NextKey {
     this.workshop = workshop;
   }
 
-  /** The console, once it has no request pending and has stopped changing. */
-  async settled() {
-    let last = '';
-    return until('the console is at rest', async () => {
-      const now = await this.workshop.desk.page.eval(readConsole),
-        is_same = JSON.stringify(now) === last;
-      last = JSON.stringify(now);
-      return is_same && !now.is_busy && now;
+  /** The console, once it has settled and awaits no reply to a command. */
+  read() {
+    const { page } = this.workshop.desk;
+    return until('the console has its replies', async () => {
+      await settle(page);
+      const now = await page.eval(readConsole);
+      return !now.is_busy && now;
     });
   }
 
@@ -55,16 +55,16 @@ class NextKey {
   async press() {
     const { page } = this.workshop.desk;
     await until('the press is no bounce', () => Date.now() - this.#pressed_at > BOUNCE_MS + 20);
-    const [from, before] = [await this.#logSize(), await this.settled()];
+    const [from, before] = [await this.#logSize(), await this.read()];
     const view = (state) => JSON.stringify({ ...state, entry: Math.max(from, state.entry) });
     await page.raw.keyboard.down('Space');
     if (this.workshop.scenario.extra_key) await page.raw.keyboard.down('Space'); // held for too long
     await page.raw.keyboard.up('Space');
     this.#pressed_at = Date.now();
-    await until(`Space does something at ${view(before)}`, async () => view(await this.settled()) !== view(before));
+    await until(`Space does something at ${view(before)}`, async () => view(await this.read()) !== view(before));
     // A further command may follow the first, such as the timer after an opening.
     await until('the console has sent everything', () => Date.now() - this.#pressed_at > BOUNCE_MS / 2);
-    const after = await this.settled();
+    const after = await this.read();
     this.#presses.push({ from, to: await this.#logSize(), before });
     return after;
   }
@@ -168,7 +168,7 @@ async function sortSomeIdeas({ desk, screens }) {
 /** Goes through the agenda with Space. @param {Workshop} workshop @param {NextKey} key */
 async function leadWithSpace(workshop, key, mistakes) {
   const { desk, screens, model, scenario } = workshop;
-  let now = await key.settled();
+  let now = await key.read();
   for (let step = 0; now.next !== 'to-records' || now.offers_runoff; step++) {
     assert.ok(step < STEPS_MAX, `Space does not reach the end of the agenda: ${JSON.stringify(now)}`);
     const { item, next } = now,
@@ -177,13 +177,13 @@ async function leadWithSpace(workshop, key, mistakes) {
       // Space would skip the closed result, which is compared below. Quick questions take that way.
       if (!is_voted) await collectBallots(workshop, key, item, mistakes);
       await desk.closes();
-      now = await key.settled();
+      now = await key.read();
       continue;
     }
     if (next === 'close' && (await workshop.item(item)).params?.majority_of === 'present') {
       await collectBallots(workshop, key, item, mistakes);
       await closeWithListedCount(workshop, key, item);
-      now = await key.settled();
+      now = await key.read();
       continue;
     }
     if (next === 'open') await holdResults(workshop, item);
@@ -202,7 +202,7 @@ async function leadWithSpace(workshop, key, mistakes) {
       await reopenPriorities(workshop, closed_early.id, closed_early.early);
     }
     if (now.asks_about_tie) await answerTie(workshop, now);
-    if ((await key.settled()).next === 'to-records') break;
+    if ((await key.read()).next === 'to-records') break;
     if (now.dialog === 'sort' && !scenario.extra_key) await sortSomeIdeas(workshop);
     const was_in_dialog = now.dialog !== undefined;
     now = await key.press();

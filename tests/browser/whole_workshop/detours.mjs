@@ -7,11 +7,11 @@ import { savesDialog } from '../room/presenting.mjs';
 import { MISTYPED_NUMBER, voteOnProtocol } from './voting.mjs';
 
 /** @typedef {import('./workshop.mjs').Workshop} Workshop */
-/** @typedef {{press: () => Promise<object>, settled: () => Promise<object>}} NextKey */
+/** @typedef {{press: () => Promise<object>, read: () => Promise<object>}} NextKey */
 
 /** @param {Workshop} workshop @param {NextKey} key @param {string} away the item of the detour @param {string} id where the day was */
 async function returnsTo({ faults, stage }, key, away, id) {
-  let now = await key.settled();
+  let now = await key.read();
   for (let presses = 0; now.item === away && presses < 8; presses++) now = await key.press();
   faults.compare('detours', `the item after ${away}`, now.item, id);
   await stage.shows({ item: id });

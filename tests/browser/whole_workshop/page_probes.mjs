@@ -129,16 +129,6 @@ export function readPage({ address, is_fixed, changing }) {
   return { texts, faults: [...faults], placeholders };
 }
 
-/** Resolves once fonts and images have arrived and the page has been drawn with them. */
-export async function whenDrawn() {
-  const frame = () => new Promise((resolve) => requestAnimationFrame(resolve));
-  await frame();
-  await document.fonts.ready;
-  const images = [...document.images].filter((image) => image.src && image.loading !== 'lazy');
-  await Promise.allSettled(images.map((image) => image.decode()));
-  await frame();
-}
-
 /** What the console's next key would do. */
 export function readConsole() {
   const main = document.querySelector('.acts-main > .button');

@@ -6,7 +6,8 @@ import { join } from 'node:path';
 import { assistantKey } from '../../support/assistant.mjs';
 import { until } from '../../support/until.mjs';
 import { Desk, Phone, Stage } from '../room/people.mjs';
-import { readPage, whenDrawn } from './page_probes.mjs';
+import { settle } from '../room/settle.mjs';
+import { readPage } from './page_probes.mjs';
 import { staffLanguages } from './scenario.mjs';
 
 /** `changing` is left out of comparisons. `unsaved` is something that a person has opened, which a fresh page does not have. */
@@ -100,7 +101,7 @@ export class Screens {
   }
 
   async #read({ name, changing }, page) {
-    await page.eval(whenDrawn);
+    await settle(page);
     return page.eval(readPage, {
       address: this.workshop.scenario.address,
       is_fixed: ['projector', 'watcher'].includes(name),
