@@ -5,6 +5,7 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
+import { Calendar } from '../support/calendar.mjs';
 import { need } from '../support/packages.mjs';
 import { commandOutput } from '../support/program.mjs';
 import { random } from '../support/random.mjs';
@@ -58,6 +59,11 @@ function shuffled(list) {
   return all;
 }
 
+const DAYS = ['2031-03-03', '2031-03-04', '2031-03-05'];
+
+/** A whole-minute time becomes its day. The test chooses the day of each step, but a new minute can begin between any two ballots. */
+const toDay = (text) => text.replace(/^(\d{4}-\d\d-\d\d)[T ]\d\d:\d\d:00(\.000)?(Z|\+00:00)?$/, '$1');
+
 /**
  * Every text that stands with a ballot of one item and with a ballot of another, but for what is common to many: whoever has such a text has found a voter.
  * @param {{item: string, texts: string[]}[]} ballots
@@ -65,19 +71,20 @@ function shuffled(list) {
 function linked(ballots) {
   const seen = new Map(); // text -> item -> how often
   for (const { item, texts } of ballots)
-    for (const text of new Set(texts.filter(Boolean))) {
+    for (const text of new Set(texts.filter(Boolean).map(toDay))) {
       if (!seen.has(text)) seen.set(text, new Map());
       seen.get(text).set(item, (seen.get(text).get(item) ?? 0) + 1);
     }
-  // A minute that begins just before a vote's last ballot is shared with the next vote's ballots, whoever cast them.
   return [...seen]
-    .filter(([text]) => !/\d\d:\d\d:00(?![.\d])/.test(text))
     .filter(([, items]) => items.size > 1 && [...items.values()].some((many) => many === 1))
     .map(([text]) => text);
 }
 
 const leavesOf = (value) =>
   value === null ? [] : typeof value === 'object' ? Object.values(value).flatMap(leavesOf) : [String(value)];
+
+/** A workbook stores a time as a fraction of a day, which can be a millisecond off. */
+const cellText = (cell) => (cell instanceof Date ? new Date(Math.round(cell / 1000) * 1000).toJSON() : String(cell));
 
 /** The ballots of each download as someone reads them who looks for links: the item and all else that stands in the line. */
 async function ballotsIn(running) {
@@ -107,39 +114,57 @@ async function ballotsIn(running) {
       })),
     'log.xlsx': cells.map((row) => ({
       item: row[names.indexOf('item')],
-      texts: row.filter((cell, i) => cell !== null && !['entry', 'item', 'title'].includes(names[i])).map(String),
+      texts: row.filter((cell, i) => cell !== null && !['entry', 'item', 'title'].includes(names[i])).map(cellText),
     })),
   };
 }
 
-test('with every download in hand nobody finds two ballots of one voter, but in votes by name', async (t) => {
-  const running = await server(
-    t,
-    agenda(
-      vote('p1'),
-      vote('p2'),
-      vote('s1', 'secret'),
-      vote('s2', 'secret'),
-      vote('n1', 'named'),
-      vote('n2', 'named'),
-    ),
-  );
-  const desk = await facilitator(t, running);
-  const crowd = await voters(
-    t,
-    running,
-    Array.from({ length: 14 }, (_, i) => (i < 8 ? 'tanneries' : 'designers')),
-  );
-  crowd.forEach((voter, i) => voter.connection.send({ type: 'hello', role: 'voter', name: `Sample voter ${i}` }));
-  for (const item of ['p1', 'p2', 's1', 's2', 'n1', 'n2']) {
-    await desk.act('open', { item });
-    // Half choose each option. A choice that only one voter made would look like an identifier to linked().
-    for (const [place, voter] of shuffled(crowd).entries()) {
+/**
+ * Holds four anonymous votes (p1 to p4), two secret and two named ones. One voter stands out by time: they join a day before the
+ * others, and vote a day after them in the secret votes and in p3 and p4.
+ */
+async function holdVotes(t) {
+  const calendar = new Calendar(t, DAYS[0]),
+    items = [
+      ...['p1', 'p2', 'p3', 'p4'].map((id) => vote(id)),
+      ...['s1', 's2'].map((id) => vote(id, 'secret')),
+      ...['n1', 'n2'].map((id) => vote(id, 'named')),
+    ],
+    running = await calendar.applyTo(() => server(t, agenda(...items))),
+    room = { running },
+    [loner] = await voters(t, running, ['tanneries']);
+  await calendar.turnTo(DAYS[1], room);
+  const others = await voters(t, running, [...Array(7).fill('tanneries'), ...Array(6).fill('designers')]),
+    crowd = [loner, ...others];
+  await until('the first voter is back', () => loner.connections > 1 && loner.connection.welcome);
+  crowd.forEach((voter, i) => voter.setName(`Sample voter ${i}`));
+  // Half choose each option. A choice that only one voter made would look like an identifier to linked().
+  async function cast(item, some) {
+    for (const [place, voter] of shuffled(some).entries()) {
       voter.cast(item, { choice: place % 2 ? 'a' : 'b' });
       await voter.settled();
     }
-    await desk.act('close', { item });
   }
+  for (const item of ['p1', 'p2', 'n1', 'n2']) {
+    await room.desk.act('open', { item });
+    await cast(item, crowd);
+    await room.desk.act('close', { item });
+  }
+  const overnight = ['s1', 's2', 'p3', 'p4'];
+  for (const item of overnight) {
+    await room.desk.act('open', { item });
+    await cast(item, others);
+  }
+  await calendar.turnTo(DAYS[2], room);
+  for (const item of overnight) {
+    await cast(item, [loner]);
+    await room.desk.act('close', { item });
+  }
+  return { running, crowd };
+}
+
+test('with every download in hand nobody finds two ballots of one voter, but in votes by name', async (t) => {
+  const { running, crowd } = await holdVotes(t);
   assert.deepEqual(
     crowd.flatMap(({ refusals }) => refusals),
     [],
@@ -158,15 +183,17 @@ test('with every download in hand nobody finds two ballots of one voter, but in 
   // While they are sealed, secret ballots have voters: other ones in each vote.
   const sealed = entries.filter(({ type }) => type === 'sealed');
   assert.equal(sealed.length, 2 * 14);
-  const texts = sealed.map(({ item, voter, once, sealed: text }) => ({ item, texts: [voter, once, text] }));
+  const texts = sealed.map(({ item, at, voter, once, sealed: text }) => ({ item, texts: [at, voter, once, text] }));
   assert.deepEqual(linked(texts), []);
   for (const [download, ballots] of Object.entries(await ballotsIn(running))) {
     const of = (...items) => ballots.filter(({ item }) => items.includes(item));
-    assert.equal(ballots.length, 6 * 14, download);
+    assert.equal(ballots.length, 8 * 14, download);
     assert.deepEqual(linked(of('p1', 'p2', 's1', 's2')), [], download);
     assert.deepEqual(linked(of('p1', 'p2', 's1', 'n1')), [], `${download}, beside a vote by name`);
     // The same search finds everybody where it should: it is not blind.
     assert.ok(linked(of('n1', 'n2')).length >= 14, download);
+    // An anonymous ballot has its minute, so a voter who is alone in that minute can be followed. A secret one must not have it.
+    assert.deepEqual(linked(of('p3', 'p4')), [DAYS[2]], download);
     const joined = entries.filter(({ type }) => type === 'join').map(({ participant }) => participant);
     assert.equal(new Set(joined).size, 14);
     for (const { item, texts } of of('p1', 'p2', 's1', 's2'))
