@@ -11,7 +11,7 @@ import { ballotOf } from '../load/ballots.mjs';
 import { need } from '../support/packages.mjs';
 import { commandOutput, program, runCommand } from '../support/program.mjs';
 import { kindsAgenda, optionIds } from './room/kinds.mjs';
-import { readCsv } from './room/recount.mjs';
+import { readCsv, recount } from './room/recount.mjs';
 import { facilitator, server, voters } from './room/suite.mjs';
 import { bytes, numberOf, readSheets, sheetsOf } from './room/taken_home.mjs';
 
@@ -61,12 +61,14 @@ function blocksOf(rows) {
   return blocks;
 }
 
-test('report, sheets and table tell the numbers of the wall', async (t) => {
-  const { plan, running } = await votedOn(t);
+async function checkNumbers({ plan, running }) {
   const results = await running.results();
   const sheets = await sheetsOf(running);
   const html = (await bytes(running, 'report.html?lang=en')).body.toString();
-  const [header, ...rows] = readCsv(await running.log('csv'));
+  const csv = await running.log('csv'),
+    log = recount(await running.log('jsonl'));
+  assert.ok(csv.startsWith('\uFEFF'), 'spreadsheet programs see that it is UTF-8');
+  const [header, ...rows] = readCsv(csv);
   const cell = (row, name) => row[header.indexOf(name)];
 
   const [decisionHead, ...decisions] = sheets.get('Decisions');
@@ -85,6 +87,7 @@ test('report, sheets and table tell the numbers of the wall', async (t) => {
     assert.equal(facts['Abstentions (blank)'], result.turnout.empty);
     assert.equal(facts['Counted ballots'], result.turnout.counted);
     assert.equal(facts['Check code'] ?? undefined, check);
+    assert.deepEqual([log.check(id), log.ballots(id)], [check, ballots], `${id} in the log`);
 
     const sheet = html.slice(
       html.indexOf(`data-item="${id}"`),
@@ -134,6 +137,10 @@ test('report, sheets and table tell the numbers of the wall', async (t) => {
   assert.deepEqual(ballotHead.slice(-4), header.slice(-4), 'the numbers of the options');
   const csvBallots = rows.filter((row) => cell(row, 'event') === 'ballot');
   assert.deepEqual(
+    csvBallots.map((row) => Number(cell(row, 'entry'))),
+    log.entries.filter(({ type }) => type === 'ballot').map(({ entry }) => entry),
+  );
+  assert.deepEqual(
     ballotRows.map((row) => [row[0], row[ballotHead.indexOf('Status')], row[ballotHead.indexOf('Group')]]),
     csvBallots.map((row) => [Number(row[0]), cell(row, 'state'), cell(row, 'group')]),
   );
@@ -142,10 +149,9 @@ test('report, sheets and table tell the numbers of the wall', async (t) => {
     'the name stands there as it was written',
   );
   assert.ok(csvBallots.every((row) => !/^[=+\-@]/.test(cell(row, 'choices'))));
-});
+}
 
-test('each language has its own sheets and report, and sawt export writes the same without a server', async (t) => {
-  const { running } = await votedOn(t);
+async function checkLanguages({ running }) {
   const arabic = await bytes(running, 'log.xlsx?lang=ar'),
     report = await bytes(running, 'report.html?lang=ar');
   assert.match(arabic.type, /spreadsheetml/);
@@ -188,10 +194,9 @@ test('each language has its own sheets and report, and sawt export writes the sa
     });
     assert.equal(refused.status, 401, `${path} is for organisers`);
   }
-});
+}
 
-test('the archive to hand over has all of it, of one moment, and proves itself', async (t) => {
-  const { running } = await votedOn(t);
+async function checkArchive({ running }) {
   const archive = await bytes(running, 'hand-over.zip');
   assert.equal(archive.type, 'application/zip');
   assert.match(archive.name, /sawt-\d{6}\.zip/);
@@ -283,6 +288,13 @@ test('the archive to hand over has all of it, of one moment, and proves itself',
   assert.deepEqual(await (await fetch(`${at}/export-progress?id=unknown`)).json(), { percent: null });
   const headers = { authorization: `Bearer ${running.keys.organiser}` };
   assert.equal((await fetch(`${at}/log.csv?progress=no%20id`, { headers })).status, 400);
+}
+
+test('the exports of a vote by every method', async (t) => {
+  const room = await votedOn(t);
+  await t.test('have the numbers of the projector', () => checkNumbers(room));
+  await t.test('are in each language, and the same from sawt export', () => checkLanguages(room));
+  await t.test('are all in the archive, which can be verified', () => checkArchive(room));
 });
 
 test('what is void is told with its reason in report, sheets and table, and its numbers stay', async (t) => {
