@@ -1,13 +1,14 @@
-// The room writes its own ballot: a day that was made in one press, ideas that become options, what was adopted that becomes the next vote,
-// and raised hands that are corrected once. The keyboard alone leads through it.
+// Ideas become the options of a vote, its winners go to working groups and to a new vote, and raised hands join that vote.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { agendaOf } from '../support/agenda.mjs';
 import { violations } from './room/axe.mjs';
-import { byKeys, opensDay, optionsOn, textsOf } from './room/day.mjs';
+import { byKeys, optionsOn, textsOf } from './room/day.mjs';
+import { Desk, Stage } from './room/people.mjs';
 import { sampled } from './room/sampling.mjs';
-import { facilitator, inEachEngine } from './room/suite.mjs';
+import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
 const ideas = [
   ['مختبر فحص', 'تدريب الشباب', 'سوق إلكتروني'],
@@ -17,12 +18,26 @@ const ideas = [
   [],
 ];
 
+const QUESTION = 'ما الذي ينقص قطاعنا؟';
+const agenda = agendaOf(
+  [
+    { id: 'ideas', title: QUESTION, method: 'words', as: 'cards', params: { max_words: 3 } },
+    { id: 'priorities', title: 'أولوياتنا', method: 'dots', params: { dots: 5, cap: 3, seats: 5 }, carries: 'ideas' },
+    { id: 'tables', title: 'مشاريعنا', method: 'sheets', carries: 'priorities' },
+  ].map((item) => ({ kind: 'vote', ...item })),
+  { languages: ['ar', 'en', 'fr', 'es'] },
+);
+
 inEachEngine(
-  'the cluster strategy day',
+  'the form for the next ballot',
   (place) => {
-    test('goes from the lobby to a decision on the room’s own ideas, with the hands of those who have no phone', async (t) => {
-      const { running, desk, stage, hall } = await opensDay(t, place, ideas.length),
-        other = await facilitator(t, running);
+    test('takes edited ideas, doubles a working group, and makes a vote that counts raised hands', async (t) => {
+      const running = await server(t, agenda),
+        other = await facilitator(t, running),
+        hall = await voters(t, running, Array(ideas.length).fill(null)),
+        context = await place.context(t),
+        stage = await Stage.open(context, running),
+        desk = await Desk.open(context, running);
       const vote = async (item, ballotOf) => {
         hall.forEach((voter, index) => voter.cast(item, ballotOf(index)));
         await Promise.all(hall.map((voter) => voter.settled()));
@@ -30,14 +45,8 @@ inEachEngine(
       const { goesOn, closes, reveals, asksWhat } = byKeys(desk, stage);
 
       await desk.selects('priorities');
-      await desk.sees('the main button leads to where the options come from', () =>
-        document.querySelector('.acts-main [data-act="next"]')?.textContent.includes('ما الذي ينقص قطاعنا؟'),
-      );
-      await desk.selects('welcome');
-      for (const item of ['welcome', 'swot', 'questions', 'room-swot']) await goesOn({ item });
-      await desk.presses('forward');
-      await stage.shows({ item: 'ideas' });
-      await goesOn({ status: 'open' });
+      await desk.seesTextIn('.acts-main [data-act="next"]', QUESTION);
+      await desk.opens('ideas');
       await vote('ideas', (index) => (ideas[index].length > 0 ? { words: ideas[index] } : {}));
       await closes();
       await other.act('merge', { item: 'ideas', options: ['مختبر فحص', 'إنشاء مختبر للفحص'] });
@@ -80,9 +89,23 @@ inEachEngine(
         '4',
         '5',
       ]);
-      await desk.picks('[data-field="carry-into"]', ''); // a vote that is made on the spot, and not the one that waits
+      await desk.click('.next-ballot-row[data-ticked] [data-act="carry-twice"]');
+      await goesOn({ item: 'tables' });
+      const tables = (await facilitator(t, running)).welcome.workshop.items.find(({ id }) => id === 'tables');
+      assert.deepEqual(
+        tables.options.map(({ from }) => from[0].options[0] === best),
+        [true, true, false, false, false, false],
+      );
+
+      await desk.selects('priorities');
+      await desk.presses('carry');
+      await desk.picks('[data-field="carry-into"]', ''); // a new vote
       await desk.picks('[data-field="carry-method"]', 'plurality');
-      await goesOn({ status: 'waiting' });
+      await desk.presses('carry-take');
+      await desk.sees(
+        'the new vote',
+        () => !/^(priorities|tables)$/.test(document.querySelector('[data-item-now]').dataset.itemNow),
+      );
       await goesOn({ status: 'open' });
 
       const item = await desk.page.eval(() => document.querySelector('[data-item-now]').dataset.itemNow);
