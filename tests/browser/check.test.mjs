@@ -148,6 +148,7 @@ inEachEngine('the check page from a stick', (place) => {
               check: node.querySelector('[data-fact="check"] dd').textContent,
               ballots: node.querySelector('[data-fact="ballots"] dd').textContent,
               verdict: node.querySelector('[data-verdict]').dataset.verdict,
+              decision: node.querySelector('.decision').innerText,
               lead: [...node.querySelectorAll('[data-lead]')].map((row) => row.dataset.option).filter(Boolean),
             };
           },
@@ -157,6 +158,7 @@ inEachEngine('the check page from a stick', (place) => {
         assert.equal(card.check, check);
         assert.equal(card.ballots, String(ballots));
         assert.equal(card.verdict, 'right', 'two programs agree');
+        assert.match(card.decision, { one: /تدريب مهني/, points: /مختبر فحص/, order: /مختبر فحص/ }[id]);
         if (id !== 'order') assert.deepEqual(card.lead.sort(), [...result.winners].sort());
       }
     }

@@ -186,6 +186,8 @@ inEachEngine('the comparison of workshops', (place) => {
       copy = await create(running.ready, { copy: running.code, as: 'repeat' }),
       desk = await facilitator(t, copy),
       crowd = await voters(t, copy, [null, null]);
+    const { base } = (await facilitator(t, running)).welcome.projects[0].projects['4-1'];
+    await day.desk.act('project', { item: 'tables', option: '4-1', base, set: { by: '2020-01' } });
     await desk.act('open', { item: 'priorities' });
     crowd[0].cast('priorities', { points: { shop: 5 } });
     crowd[1].cast('priorities', { points: { water: 3, school: 2 } });
@@ -200,7 +202,7 @@ inEachEngine('the comparison of workshops', (place) => {
     await reaches(page, 'unproven unproven');
     await enter(page, 'first.zip', check);
     await reaches(page, 'proven unproven');
-    assert.match((await table(page, 'workshops'))[0][1], /^Proven Project updates that your code does not prove: 8\./);
+    assert.match((await table(page, 'workshops'))[0][1], /^Proven Project updates that your code does not prove: 9\./);
     assert.deepEqual(
       (await table(page, 'themes')).filter(([name]) => /laboratory|shop/.test(name)),
       [
@@ -210,7 +212,7 @@ inEachEngine('the comparison of workshops', (place) => {
     );
     const [first, second] = await table(page, 'projects');
     assert.deepEqual([first[1], second[1]], ['3', '0']);
-    assert.match(first[2], /^Done 1 ?In progress 1 ?Not started 1$/);
+    assert.match(first[2], /^Done 1 ?In progress 1 ?Not started 1 ?Overdue 1$/);
 
     await page.click('[data-act=check]');
     await until('the page verifies one log', () => page.eval(() => !!document.querySelector('[name=code]')));
@@ -221,7 +223,7 @@ inEachEngine('the comparison of workshops', (place) => {
     );
     await page.upload('input[type=file]', [join(folder, 'first.zip')]);
     await until('the finding counts the updates', () =>
-      page.eval(() => /does not prove: \W?8/.test(document.querySelector('.finding').innerText)),
+      page.eval(() => /does not prove: \W?9/.test(document.querySelector('.finding').innerText)),
     );
   });
 

@@ -93,6 +93,17 @@ inEachEngine(
       assert.deepEqual(await violations(first.page), []);
       await changesNews(() => first.click('[data-act="news-withdraw"]'));
       assert.deepEqual(await timelineOf(t, running), [['in-progress', undefined, undefined]]);
+
+      await pressesOn(first, '4-1', 'project-progress');
+      const number = await first.sees(
+        'its row has the focus',
+        () => document.activeElement.closest('[data-progress-project]')?.dataset.progressProject,
+      );
+      await entersPeriod(first, { projects: { [number]: { status: 'dropped' } } });
+      await closesProgress(first);
+      await until('a dropped project is not overdue', async () => String(await marks()) === 'Abandonné', {
+        tell: marks,
+      });
     });
 
     test('a new round of the priorities offers a copy instead, and the start page hands both logs to the comparison', async (t) => {
@@ -126,6 +137,10 @@ inEachEngine(
       const by_name = new Map(logs.map(({ key, text }) => [key.split('+')[0], text]));
       assert.deepEqual(new Set(by_name.keys()), new Set([`sawt/${original}`, `sawt/${running.code}`]));
       assert.ok(by_name.get(`sawt/${original}`) === log, 'the original is unchanged');
+      const states = () =>
+        page.$$eval('[data-source]', (sources) => sources.map(({ dataset }) => dataset.state).join());
+      const state = process.env.SAWT_LIBRARY === 'no' ? 'served' : 'proven';
+      await until(`both logs are ${state}`, async () => (await states()) === `${state},${state}`, { tell: states });
     });
 
     test('the console says what the groups share and what divides them', async (t) => {

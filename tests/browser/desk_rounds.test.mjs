@@ -53,6 +53,9 @@ inEachEngine('the desk', (place) => {
     await desk.reveals();
     await stage.shows({ view: 'closed', status: 'closed' });
     await desk.presses('open-again');
+    await desk.click('[data-dialog="reopen"] [data-act="cancel"]');
+    await desk.seesStatus('closed');
+    await desk.presses('open-again');
     await desk.click('[data-dialog="reopen"] [data-act="reopen-sure"]');
     await stage.shows({ view: 'hidden', status: 'open' });
     await desk.closes();
@@ -148,10 +151,12 @@ inEachEngine('the desk', (place) => {
     const desk = await Desk.open(await place.context(t), running);
     const stage = await Stage.open(await place.context(t), running);
     const phone = await Phone.open(await place.context(t), running, { group: 'tanneries' });
-    const [voter] = await voters(t, running, ['designers']);
+    const [voter, other] = await voters(t, running, ['designers', 'designers']);
     await desk.opens('one');
     await phone.votes({ choice: 'lab' });
     voter.cast('one', { choice: 'export' });
+    other.cast('one', { choice: 'lab' });
+    await Promise.all([voter.settled(), other.settled()]);
     await desk.reveals();
     await desk.closes();
     await desk.presses('void');
@@ -170,12 +175,13 @@ inEachEngine('the desk', (place) => {
         (of) => (document.querySelector(`main [data-void="${of}"]`)?.textContent ?? '').includes('سُحب المشروع'),
         'lab',
       );
+      await person.seesTextIn('main', 'والتالي في الترتيب: التسويق والتصدير');
       await person.sees('the laboratory alone is struck through', () => {
         const names = [...document.querySelectorAll('main [data-struck]')].map((each) => each.textContent);
         return names.length > 0 && names.every((name) => name.includes('مختبر'));
       });
     }
-    await stage.showsCounts({ lab: 1, design: 0, training: 0, export: 1 });
+    await stage.showsCounts({ lab: 2, design: 0, training: 0, export: 1 });
 
     await desk.presses('void');
     await desk.page.type('[data-dialog="void"] [data-field="why"]', 'صوّت ضيوف');

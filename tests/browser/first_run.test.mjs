@@ -97,7 +97,12 @@ inEachEngine(
         const running = await server(t, null);
         const context = await place.context(t);
         const desk = await openStartPage(context, running, lang);
-        const original = await createFromTemplate(desk, running, 'cluster-day');
+        await desk.tabTo('[data-act="prioritise"] input');
+        await desk.page.press('ArrowDown');
+        await desk.tabTo('[data-act="new-workshop"]', { back: true });
+        await desk.page.press('Enter');
+        const original = await arrivesInConsole(desk, running);
+        assert.equal(original.title.ar, 'يوم استراتيجية التجمع', 'the keyboard alone chooses a template');
         const log = await running.log('jsonl');
         await backToStart(desk, running);
         await pressesOnRow(desk, original.code, 'rehearse');

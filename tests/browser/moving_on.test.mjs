@@ -21,7 +21,10 @@ const seesStatuses = (desk, wanted) =>
 
 inEachEngine('moving on', (place) => {
   test('closes a poll, unless the facilitator leaves it open or only looks back', async (t) => {
-    const running = await server(t, agendaOf([...'abcd'].map((id) => poll(id, { ...LIVE, decides: false })))),
+    const running = await server(
+        t,
+        agendaOf([...'abcd'].map((id) => poll(id, { ...LIVE, title: `Poll ${id}`, decides: false }))),
+      ),
       desk = await Desk.open(await place.context(t), running);
     await pressesMain(desk, 'open');
     await desk.seesStatus('open');
@@ -34,7 +37,7 @@ inEachEngine('moving on', (place) => {
     for (const act of ['next', 'open', 'leave-open', 'open']) await desk.presses(act);
     await seesStatuses(desk, 'closed open open waiting');
     await desk.presses('previous');
-    await desk.sees('the third poll stays open', () => !!document.querySelector('[data-still-open="c"]'));
+    await desk.seesTextIn('[data-still-open="c"]', 'Poll c');
     await desk.presses('forward');
     await seesStatuses(desk, 'closed closed open waiting');
     await desk.opens('d');

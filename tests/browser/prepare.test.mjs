@@ -9,6 +9,7 @@ import { agenda } from './room/agenda.mjs';
 import { violations } from './room/axe.mjs';
 import {
   addsItem,
+  addsVote,
   editsItem,
   entersMode,
   pastes,
@@ -226,6 +227,40 @@ inEachEngine(
       await desk.seesTextIn('[data-part="drafts"]', 'No options yet');
       await desk.click('[data-part="drafts"] button');
       await desk.sees('the draft is open', (id) => !!document.querySelector(`[data-editing="${id}"]`), draft);
+    });
+
+    test('a SWOT gets a prompt and a line, and a pasted poll becomes a decision with an option that answers it', async (t) => {
+      const { running, desk } = await open(t, emptyAgenda());
+      const swot = await addsItem(desk, 'swot');
+      await desk.page.type('[data-field="title"]', 'Where we stand');
+      await desk.click('[data-act="add-row-weaknesses"]');
+      await desk.page.type('[data-field="weaknesses"]', 'What do we lack?');
+      for (const name of ['prompts', 'prompt-w1']) await desk.click(`[data-act="${name}"]`);
+      await desk.sees('the prompt is a placeholder', () => {
+        const { value, placeholder } = document.querySelector('[data-field="weaknesses"]');
+        return value === '' && placeholder === 'What do we lack?';
+      });
+      await desk.page.type('[data-field="weaknesses"]', 'No tests');
+      await saves(desk);
+      assert.deepEqual((await savedItem(running, swot)).lines.weaknesses, [{ id: 'w1', text: 'No tests' }]);
+
+      const id = await addsVote(desk, { list: 'Which?\n1. Fair\n2. Lab' });
+      assert.equal((await savedItem(running, id)).decides, false);
+      await unfolds(desk, 'note');
+      await desk.page.type('[data-field="note"]', 'This year');
+      await desk.click('[data-option-row="o2"] [data-act="option-details"]');
+      await desk.page.type('[data-field="detail"]', 'For all');
+      await desk.click('[data-answers="w1"]');
+      await desk.click('[data-act="purpose-selection"]');
+      await desk.picks('[data-field="tie_break"]', 'order');
+      await saves(desk);
+      assert.deepEqual(await violations(desk.page), []);
+      const { title, note, params, options } = await savedItem(running, id);
+      assert.deepEqual([title, note, params.tie_break], ['Which?', 'This year', 'order']);
+      assert.deepEqual(options, [
+        { id: 'o1', text: 'Fair' },
+        { id: 'o2', text: 'Lab', detail: 'For all', answers: ['w1'] },
+      ]);
     });
 
     test('a vote with ballots can only be amended, and what was being typed stays a draft', async (t) => {

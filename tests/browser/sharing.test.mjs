@@ -30,6 +30,20 @@ async function accentShare(url) {
   return (4 * count) / data.length;
 }
 
+/** The download is held back, and the first answer about its progress comes from a node that does not have it. */
+async function downloadsCsvSlowly(records) {
+  const { raw } = records.page,
+    held = new Promise((resolve) => raw.route(/log\.csv.*progress=/, resolve));
+  let polls = 0;
+  await raw.route(/export-progress/, (route) => route.fulfill({ json: { percent: polls++ === 0 ? null : 42 } }));
+  const saved = downloads(records, '[data-act="download-csv"]');
+  await records.sees('the progress', () => document.querySelector('[data-part="progress"] [value="42"]') !== null);
+  await (await held).continue();
+  await records.sees('no progress', () => document.querySelector('[data-part="progress"]:not([hidden])') === null);
+  await raw.unrouteAll();
+  return saved;
+}
+
 inEachEngine(
   'the results page',
   (place) => {
@@ -42,7 +56,15 @@ inEachEngine(
       assert.equal(slides.name, `${TITLE} - Diapositives - fr.pptx`);
       const titles = slidesOf(unzipped(slides.bytes)).map(({ texts }) => texts[0]);
       assert.match(titles.join('\n'), /^Plan d’action$[^]*^Priorités$/mu);
-      assert.equal((await downloads(records, '[data-act="download-csv"]')).name, `${TITLE} - Registre signé - fr.csv`);
+      const csv = await downloadsCsvSlowly(records),
+        text = async (button) => String((await downloads(records, button)).bytes);
+      assert.equal(csv.name, `${TITLE} - Registre signé - fr.csv`);
+      assert.equal(String(csv.bytes), await day.running.read('log.csv?lang=fr'));
+      assert.equal(await text('[data-act="download-jsonl"]'), await day.running.log('jsonl'));
+      assert.equal(
+        await text(`${CARD} [data-act="download-abif"]`),
+        await day.running.read('ballots?format=abif&item=priorities&round=1&lang=fr'),
+      );
 
       const showsChart = (text) =>
         records.sees(

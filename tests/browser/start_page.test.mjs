@@ -82,14 +82,19 @@ inEachEngine(
       await desk.picks(language, 'fr');
       await desk.fills('[data-field="options"]', 'مختبر\nتدريب\nمختبر');
       await desk.seesTextIn('[data-part="list-skipped"]', 'Duplicate, left out: مختبر');
-      await desk.page.type('[data-field="group"]', 'Makers');
+      for (const [at, group] of ['Makers', 'Sellers'].entries())
+        await desk.page.type(`.group-rows li:nth-child(${at + 1}) [data-field="group"]`, group);
       await desk.click('[data-field="weigh"]');
       await desk.fills('[data-field="weight"]', '2');
       await desk.seesTextIn('[data-part="vote-summary"]', 'Results hidden');
       await desk.click('[data-act="prepare-workshop"]');
       await arrivesInConsole(desk, running);
       await desk.seesTextIn('.prepare [data-part="display-hint"]', 'This vote is weighted');
-      const { languages, items } = await agendaOf(running);
+      const { languages, groups, items } = await agendaOf(running);
+      assert.deepEqual(
+        groups.map(({ name }) => name),
+        ['Makers', 'Sellers'],
+      );
       assert.deepEqual([languages, items[0].results === 'live', items[0].batch], [['fr'], false, undefined]);
     });
 

@@ -44,11 +44,11 @@ async function writer(t, place, running, port = running.port) {
 const asks = (phone, name) =>
   phone.sees(`the phone asks ${name}`, (wanted) => !!document.querySelector(`[data-field="${wanted}"]`), name);
 
-/** What the server has of the table's first project, once it says so. */
-async function has(running, wanted) {
+/** Waits until the server has these answers, by default for the first project of table 3. */
+async function has(running, wanted, project = '3-1') {
   await until('the server has the sheet', async () => {
     const { items } = await running.results();
-    const sheet = items[0].rounds[0].result?.sheets['3-1'];
+    const sheet = items[0].rounds[0].result?.sheets[project];
     assert.deepEqual(sheet, wanted);
     return true;
   });
@@ -89,7 +89,7 @@ inEachEngine('a table that writes', (place) => {
 inEachEngine(
   'a table whose phones come and go',
   (place) => {
-    test('a cost is a range or an amount, typed in either kind of digits', async (t) => {
+    test('a deadline can be a day, a cost is a range or an amount in either kind of digits, and the writer can change tables', async (t) => {
       const running = await server(t, {
           ...agenda,
           items: [{ ...agenda.items[0], params: { costs: [10000, 50000], money: 'EUR' } }],
@@ -97,7 +97,10 @@ inEachEngine(
         desk = await facilitator(t, running);
       await desk.act('open', { item: 'tables' });
       const phone = await writer(t, place, running);
-      for (let question = 0; question < 5; question++) await phone.presses('next');
+      for (let question = 0; question < 4; question++) await phone.presses('next');
+      const by = '2031-03-01';
+      await phone.page.raw.fill('[type="date"]', by);
+      await phone.presses('next');
       await asks(phone, 'amount');
       await phone.page.type('[data-field="amount"]', '٣٥ تقريبًا');
       await phone.sees(
@@ -108,17 +111,25 @@ inEachEngine(
       await phone.sees('the field keeps the text', () => document.activeElement.value === '٣٥ تقريبًا');
       await phone.page.raw.fill('[data-field="amount"]', '');
       await phone.page.type('[data-field="amount"]', '٣٥,٠٠٠');
-      await has(running, { cost: '35000' });
+      await has(running, { by, cost: '35000' });
       await phone.sees(
         'the whole range',
         () => document.querySelector('[data-value="b"]').innerText.replace(/\p{Cf}/gu, '') === '10,000 to 50,000 EUR',
       );
       await phone.click('[data-value="b"]');
-      await has(running, { cost: 'b' });
+      await has(running, { by, cost: 'b' });
       await phone.sees('the amount is cleared', () => document.querySelector('[data-field="amount"]').value === '');
+
+      for (const action of ['next', 'next', 'stop', 'move']) await phone.presses(action);
+      await phone.sees('the buttons have rested', () => !document.querySelector('.resting'));
+      await phone.click('[data-option="1"]');
+      await phone.presses('write');
+      await phone.page.type('[data-field="what"]', 'A tester');
+      await has(running, { what: 'A tester' }, '1-1');
+      await has(running, { by, cost: 'b' });
     });
 
-    test('the note and the length limit are shown, and unbroken text fits a narrow phone', async (t) => {
+    test('the note and the length limit are shown, unbroken text fits a narrow phone, and a link leads to the plan', async (t) => {
       const running = await server(t, agenda),
         desk = await facilitator(t, running);
       await desk.act('open', { item: 'tables' });
@@ -138,6 +149,11 @@ inEachEngine(
       for (const act of ['close', 'reveal']) await desk.act(act, { item: 'tables' });
       await phone.sees('the project', () => document.querySelector('[data-project="3-1"]')?.innerText.includes('WWW'));
       assert.equal(await phone.sees('its width', () => document.documentElement.scrollWidth), 320);
+      await desk.act('show', { view: 'plan' });
+      const link = await phone.sees('the link', () =>
+        document.querySelector('[data-action="plan"]')?.getAttribute('href'),
+      );
+      assert.ok((await running.get(link)).includes('W'.repeat(120)));
     });
 
     // The other's text once stood only at its own question, which whoever wrote without a link had left long before.

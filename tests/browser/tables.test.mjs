@@ -67,6 +67,7 @@ inEachEngine(
       await stage.sees('each tile has its answers', () =>
         ['3', '0', '2'].every((count, at) => document.querySelectorAll('.tile')[at]?.dataset.answers === count),
       );
+      await stage.seesTextIn('[data-table="1"]', 'تجهيز المختبر');
       await desk.presses('countdown');
       await desk.presses('countdown-more');
       await stage.sees('the tables have five minutes more', () =>
@@ -88,6 +89,12 @@ inEachEngine(
         ['تجهيز المختبر', 'دورة من ستة أشهر'],
       );
       await desk.keyUntil({ key: 'p', code: 'KeyP' }, () => stage.isShowing({ view: 'tables' }));
+      await desk.presses('show-plan');
+      await stage.shows({ view: 'plan' });
+      await desk.sees(
+        'the button is on',
+        () => document.querySelector('[data-act="show-plan"]').ariaPressed === 'true',
+      );
     });
   },
   few('chromium'),

@@ -153,6 +153,7 @@ inEachEngine(
       await phone.seesView('closed');
       await stage.shows({ view: 'hidden', status: 'closed' });
       assert.equal(await phone.page.eval(() => document.querySelectorAll('[data-count]').length), 0);
+      assert.deepEqual(await stage.counts(), {});
       await desk.act('reveal', { item: 'one' });
       await phone.seesView('results');
       await phone.sees(
@@ -160,6 +161,9 @@ inEachEngine(
         () => document.querySelector('[data-option="lab"]')?.dataset.count === '1',
       );
       await stage.showsCounts({ lab: 1, design: 0, training: 0, export: 0 });
+      const check = recount(await running.log('jsonl')).check('one');
+      assert.equal(await phone.checkCode(), check);
+      assert.ok((await stage.fact('check')).includes(check));
       await desk.act('hide', { item: 'one' });
       await phone.seesView('closed');
     });

@@ -7,6 +7,7 @@ import { test } from 'node:test';
 import { agenda } from './room/agenda.mjs';
 import { Desk, Stage } from './room/people.mjs';
 import { few } from './room/sampling.mjs';
+import { arrivesInConsole, backToStart } from './room/start_page.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
 /** More options than a wall holds at once. */
@@ -124,6 +125,27 @@ inEachEngine(
         document.querySelector('[data-mark="hint"]:not([hidden])')?.textContent.trim(),
       );
       assert.equal(await alone.isShowing({ item: 'welcome' }), true);
+    });
+
+    test('moves to a new workshop of the same browser, unless somebody has joined its own', async (t) => {
+      const running = await server(t, agenda()),
+        context = await place.context(t),
+        stage = await Stage.open(context, running),
+        desk = new Desk(await context.page());
+      async function creates(title) {
+        await backToStart(desk, running);
+        await desk.click('[data-act="blank"]');
+        await desk.page.type('[data-field="title"]', title);
+        await desk.click('[data-act="new-workshop"]');
+        return arrivesInConsole(desk, running);
+      }
+      await stage.shows({ view: 'join' });
+      const { code } = await creates('Today');
+      await stage.sees('the projector has moved', () => document.title.includes('Today'));
+      await voters(t, running, [null]);
+      await stage.sees('somebody has joined', () => document.querySelector('[data-connected="1"]') !== null);
+      await creates('Tomorrow');
+      assert.equal(await stage.page.eval(() => location.pathname), `/stage/${code}`);
     });
 
     test('stands at the desk with all results of ten options, on a small laptop', async (t) => {

@@ -99,14 +99,6 @@ export async function addsVote(desk, { question, list, method, results, source }
   return id;
 }
 
-/** Adds a vote as `addsVote` does, and opens it in Present. */
-export async function opensNewVote(desk, vote) {
-  const id = await addsVote(desk, vote);
-  await entersMode(desk, 'present');
-  await desk.opens(id);
-  return id;
-}
-
 /** Deletes an item in Prepare. @param {{has_dependents?: boolean}} [item] */
 export async function removesItem(desk, id, { has_dependents } = {}) {
   await editsItem(desk, id);

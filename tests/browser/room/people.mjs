@@ -1,8 +1,6 @@
 // What people do at the pages, in their words: a voter with a phone, the facilitator at the desk, the audience before the
 // stage. The pages' hooks (data-view, data-act, …) are named here and beside, and in no test.
 
-import { readFile } from 'node:fs/promises';
-
 import { until } from '../../support/until.mjs';
 import { Person } from './person.mjs';
 
@@ -246,14 +244,5 @@ export class Records extends Person {
       /right|wrong|withheld|failed/.test(document.querySelector('[data-check]').dataset.check),
     );
     return this.page.eval(() => document.querySelector('[data-check]').dataset.check);
-  }
-
-  /** The file that the button hands out, as text; only the driver of Chromium gives it to us. */
-  async downloads(form) {
-    const [download] = await Promise.all([
-      this.page.raw.waitForEvent('download'),
-      this.click(`[data-act="download-${form}"]`),
-    ]);
-    return readFile(await download.path(), 'utf8');
   }
 }

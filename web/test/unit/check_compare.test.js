@@ -221,3 +221,16 @@ test('an open vote, and the first wrong entry of an altered log, are named', () 
     { problem: 'compare_altered_at', entry: 7 },
   );
 });
+
+test('a project is overdue after its deadline, unless it is done or dropped', () => {
+  const projects = [
+    ...['not-started', 'in-progress', 'done', 'dropped'].map((status) => ({ status, by: '2028-02' })),
+    { status: 'in-progress', by: '2028-03' },
+  ];
+  const summary = summarise(
+    { end: 'done', finding: { verdict: 'sound' }, workshop: { items: [] }, tallies: [], verdicts: [] },
+    () => ({ tracked: true, objectives: [{ projects }] }),
+    '2028-03-15',
+  );
+  assert.deepEqual(summary.projects.by_status, { 'not-started': 1, 'in-progress': 2, done: 1, dropped: 1, overdue: 2 });
+});
