@@ -47,15 +47,15 @@ const seesCount = (desk, selector, count) =>
 inEachEngine(
   'before the day',
   (place) => {
-    async function open(t, agenda) {
+    async function open(t, agenda, mode) {
       const running = await server(t, agenda),
-        desk = await Desk.open(await place.context(t), running);
+        desk = await Desk.open(await place.context(t), running, { mode });
       await desk.setsLanguage('en');
       return { running, desk };
     }
 
     test('a pasted agenda is shown, corrected and added as one undo step', async (t) => {
-      const { running, desk } = await open(t, agendaOf(poll));
+      const { running, desk } = await open(t, agendaOf(poll), 'prepare');
       await choosesInAddMenu(desk, 'paste-agenda');
       await desk.sees('the field has the focus', () => document.activeElement.dataset.field === 'agenda');
       await desk.page.raw.keyboard.insertText(
@@ -84,7 +84,7 @@ inEachEngine(
     });
 
     test('a sheet without known headings is asked about, and only the ticked columns become options', async (t) => {
-      const { running, desk } = await open(t, agendaOf(poll)),
+      const { running, desk } = await open(t, agendaOf(poll), 'prepare'),
         rows = [
           ['No.', 'Wording', 'Red', 'Blue', 'Seconds'],
           ['1', 'أي يوم أنسب؟', 'الأحد', 'الخميس', '20'],
@@ -107,7 +107,7 @@ inEachEngine(
     });
 
     test('an XLSForm is added with its types and limits, after its changes are shown', async (t) => {
-      const { running, desk } = await open(t, agendaOf(poll)),
+      const { running, desk } = await open(t, agendaOf(poll), 'prepare'),
         survey = [
           ['type', 'name', 'label', 'constraint', 'relevant'],
           ['decimal', 'share', 'Sample share?', '. > 0 and . <= 100', '${exports} = 1'],
@@ -128,7 +128,7 @@ inEachEngine(
     });
 
     test('a Word file and the clipboard’s HTML are read, and their items split and joined', async (t) => {
-      const { running, desk } = await open(t, agendaOf(poll));
+      const { running, desk } = await open(t, agendaOf(poll), 'prepare');
       const opens = (buffer) =>
         desk.page.raw.setInputFiles('[data-field="agenda-file"]', {
           name: 'a.docx',

@@ -36,9 +36,9 @@ const thumbnails = (desk) =>
   desk.page.eval(() => [...document.querySelectorAll('.deck-thumbnails img')].map(({ src }) => src));
 const savedIds = async (running) => ((await savedAgenda(running)).items ?? []).map(({ id }) => id);
 
-async function openConsole(t, place, items) {
+async function openConsole(t, place, items, mode = 'prepare') {
   const running = await server(t, emptyAgenda(items));
-  const desk = await Desk.open(await place.context(t), running);
+  const desk = await Desk.open(await place.context(t), running, { mode });
   await desk.page.viewport(1280, 800);
   await desk.setsLanguage('ar');
   return { running, desk };
@@ -254,7 +254,7 @@ inEachEngine(
       const original = await openConsole(t, place);
       const path = fileFor(original.running, 'talk.pdf', plainPdf(1));
       await importsPdf(original.desk, path);
-      const { desk } = await openConsole(t, place, (await savedAgenda(original.running)).items);
+      const { desk } = await openConsole(t, place, (await savedAgenda(original.running)).items, 'present');
       const warns = (wanted) =>
         desk.sees(
           `the warning is ${wanted ? 'shown' : 'gone'}`,

@@ -39,9 +39,8 @@ async function typeOver(desk, name, text) {
 
 inEachEngine('the Plan mode', (place) => {
   async function editor(t, day) {
-    const desk = await Desk.open(await place.context(t, { still: true }), day.running);
+    const desk = await Desk.open(await place.context(t, { still: true }), day.running, { mode: 'plan' });
     await desk.setsLanguage('en');
-    await desk.click('[data-act="mode-plan"]');
     await hasStatus(desk, 'saved');
     return desk;
   }

@@ -49,9 +49,8 @@ inEachEngine(
   (place) => {
     async function open(t, content = agenda()) {
       const running = await server(t, content),
-        desk = await Desk.open(await place.context(t), running);
+        desk = await Desk.open(await place.context(t), running, { mode: 'prepare' });
       await desk.setsLanguage('en');
-      await entersMode(desk, 'prepare');
       return { running, desk };
     }
 

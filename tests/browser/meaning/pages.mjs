@@ -43,11 +43,11 @@ export class Pages {
     const { server } = workshop;
     await workshop.act('show', { view: 'black', lang: 'en' });
     const [stage, phone, desk, records] = await Promise.all(
-      [Stage, Phone, Desk, Records].map((page) => page.open(context, server)),
+      [Stage, Phone, Desk, Records].map((page) => page.open(context, server, page === Desk ? { mode: 'results' } : {})),
     );
     await phone.page.viewport(390, 800);
+    await records.page.viewport(1280, 200); // the page draws every chart within a window's height of the screen
     await Promise.all([phone, desk, records].map((person) => person.setsLanguage('en')));
-    await desk.switchesTo('results');
     return Object.assign(new Pages(), { workshop, stage, phone, desk, records, viewer: await context.page() });
   }
 
@@ -97,7 +97,7 @@ export class Pages {
     const url = await records.sees(
       `the results page shows ${item.id}`,
       (where, has_chart) => {
-        document.querySelector(where).scrollIntoView();
+        document.querySelector(has_chart ? `${where} .chart-figure` : where).scrollIntoView();
         return !has_chart || document.querySelector(`${where} .chart-figure img`).src;
       },
       card,

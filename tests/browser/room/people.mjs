@@ -99,9 +99,13 @@ export function afterClosePress() {
 
 export class Desk extends Person {
   #pressed = new Map(); // key -> when
-  static async open(context, server, at = {}) {
-    const desk = new Desk(await context.page());
-    await desk.page.open(server.address('desk', at));
+
+  /** @param {object} [at] members of `address`, and a `mode`, which spares loading Present and its projector first */
+  static async open(context, server, { mode, ...at } = {}) {
+    const desk = new Desk(await context.page()),
+      url = new URL(server.address('desk', at));
+    if (mode) url.searchParams.set('mode', mode);
+    await desk.page.open(url.href);
     await desk.sees('the desk is there', () => document.body.dataset.view === 'cockpit');
     return desk;
   }
