@@ -1,8 +1,14 @@
 // What axe finds on a page as it is, once that has come to rest.
 
-import { axeSource } from '../engines/index.mjs';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { top } from '../../support/packages.mjs';
 import { settle } from './settle.mjs';
 import { onlyInChromium } from './skipped_checks.mjs';
+
+/** A page loads the minified script in half the time. */
+const axeSource = () => readFileSync(join(top, 'web/node_modules/axe-core/axe.min.js'), 'utf8');
 
 const everything = { type: 'tag', values: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'] };
 
