@@ -6,7 +6,8 @@
 const TEXT = `
   *, *::before, *::after { color: #f0f !important; -webkit-text-fill-color: #f0f !important;
     text-decoration-color: transparent !important; background: none !important; border-color: transparent !important;
-    box-shadow: none !important; outline-color: transparent !important; }
+    box-shadow: none !important; outline-color: transparent !important;
+    caret-color: transparent !important; transition: none !important; animation-play-state: paused !important; }
   [data-over] { background: #fff !important; }
   svg, img, canvas { visibility: hidden !important; }`;
 const BOXES = `${TEXT}
@@ -130,7 +131,7 @@ const lost = (reader, alone, whole, boxes) =>
       const [before, after] = await Promise.all(
         pictures.map(async (picture) => {
           const image = await createImageBitmap(await (await fetch(`data:image/png;base64,${picture}`)).blob());
-          const pen = new OffscreenCanvas(image.width, image.height).getContext('2d');
+          const pen = new OffscreenCanvas(image.width, image.height).getContext('2d', { willReadFrequently: true });
           pen.drawImage(image, 0, 0);
           return pen;
         }),
@@ -157,7 +158,7 @@ const SPECKS = 3; // fewer dots than this are the edges of letters on another gr
 export async function damagedLetters(page, reader) {
   const picture = async (css) => {
     await dress(page, css);
-    return (await page.raw.screenshot({ animations: 'disabled' })).toString('base64');
+    return (await page.protocol.send('Page.captureScreenshot', { optimizeForSpeed: true })).data;
   };
   await markBoxes(page);
   let words, alone, whole, after;
