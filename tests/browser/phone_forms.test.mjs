@@ -17,13 +17,19 @@ import { facilitator, inEachEngine, server } from './room/suite.mjs';
 
 const NAMES = Object.keys(FORMS);
 
-/** Waits until the log has the form's ballot; a secret one is there only after the close. */
-function seesInLog(running, name) {
-  const { ballot } = FORMS[name],
-    logged = async () =>
-      recount(await running.log('jsonl'))
-        .entries.filter(({ type, item }) => item === name && type === (isSecret(name) ? 'opened' : 'ballot'))
-        .map((entry) => Object.fromEntries(Object.keys(ballot).map((key) => [key, entry.ballot[key]])));
+/** Waits until the log has the form's ballot, besides those of the other voters. A secret one is there only after the close. */
+function seesInLog(running, name, other_ballots = []) {
+  const { ballot } = FORMS[name];
+  async function logged() {
+    const ballots = recount(await running.log('jsonl'))
+      .entries.filter(({ type, item }) => item === name && type === (isSecret(name) ? 'opened' : 'ballot'))
+      .map((entry) => Object.fromEntries(Object.keys(ballot).map((key) => [key, entry.ballot[key]])));
+    for (const other of other_ballots) {
+      const at = ballots.findIndex((each) => isDeepStrictEqual(each, other));
+      if (at >= 0) ballots.splice(at, 1);
+    }
+    return ballots;
+  }
   return until(`the log has the ballot of ${name}`, async () => isDeepStrictEqual((await logged()).at(-1), ballot), {
     tell: async () => JSON.stringify(await logged()),
   });
@@ -56,17 +62,17 @@ inEachEngine(
       assert.deepEqual(errorsOf(phone.page), []);
     });
   },
-  few('chromium'),
+  few().filter((engine) => engine !== 'chromium'), // in Chromium, the tests below fill in each form and read the log
 );
 
 inEachEngine(
   'a form alone in its workshop',
   (place) => {
     for (const [at, name] of NAMES.entries())
-      test(`${name} fits small screens and large text`, async (t) => {
+      test(`${name} fits small screens and large text, and is in the log as intended`, async (t) => {
         const faults = [];
         let turn = at;
-        await walkThrough(await place.context(t), name, async (phone, state) => {
+        await walkThrough(await place.context(t), name, async (phone, state, { running, desk, other_ballots }) => {
           // By default: the views that are promised whole options or the one with the least room, and one other.
           const views = sampled(VIEWS, [
             ...(state === 'empty' ? [VIEWS[3], VIEWS[5]] : [VIEWS[2]]),
@@ -77,7 +83,15 @@ inEachEngine(
             const found = await faultsOf(phone.page, expectedOf(name, state, view));
             faults.push(...found.map((fault) => `${state}, ${view.name}: ${fault}`));
           }
-          if (state !== 'results') await applyView(phone, VIEWS[3]);
+          if (state === 'sent' && name !== 'group-work') await phone.seesState('counted');
+          if (state !== 'results') {
+            await applyView(phone, { ...VIEWS[3], lang: at % 2 ? 'en' : 'ar' });
+            return;
+          }
+          await seesInLog(running, name, other_ballots);
+          await desk.act('hide', { item: name });
+          await phone.seesView('closed');
+          faults.push(...phone.page.errors);
         });
         assert.deepEqual(faults, []);
       });

@@ -21,7 +21,8 @@ function otherBallot(name, at) {
 
 /**
  * @param {any} context of a browser @param {keyof FORMS} name
- * @param {(phone: Phone, state: string) => Promise<void>} look called in each state; it may change the size and the language
+ * @param {(phone: Phone, state: string, room: {running: Server, desk: Facilitator, other_ballots: object[]}) => Promise<void>} look
+ *   called in each state; it may change the size and the language
  */
 export async function walkThrough(context, name, look) {
   const running = await Server.start(agendaWith(name)),
@@ -30,7 +31,8 @@ export async function walkThrough(context, name, look) {
     others = Array.from(
       { length: is_group_work || name === 'named' ? 0 : 7 },
       (_, at) => new Voter(running, at % 2 ? 'tanneries' : 'designers'),
-    );
+    ),
+    room = { running, desk, other_ballots: others.map((_, at) => otherBallot(name, at)) };
   try {
     await Promise.all(others.map((voter) => voter.start()));
     const phone = await Phone.open(context, running, { group: 'tanneries' }),
@@ -39,23 +41,23 @@ export async function walkThrough(context, name, look) {
     if (!isSecret(name) && !is_group_work) await desk.act('reveal', { item: name });
     if (!is_group_work) await desk.act('countdown', { item: name, seconds: 3000 });
     await phone.sees('the form is there', () => !!document.querySelector('main :is(.paper, [data-option])'));
-    await look(phone, 'empty');
+    await look(phone, 'empty', room);
 
     const { taps } = FORMS[name],
       last_page = taps.findLastIndex((step) => step.en === phrase('phone/kinds', 'next').en);
     for (const [at, step] of taps.entries()) {
-      if (at === last_page) await look(phone, 'page');
+      if (at === last_page) await look(phone, 'page', room);
       await tap(phone, step, await lang());
     }
-    await look(phone, 'filled');
+    await look(phone, 'filled', room);
 
-    others.forEach((voter, at) => voter.cast(name, otherBallot(name, at)));
+    others.forEach((voter, at) => voter.cast(name, room.other_ballots[at]));
     await Promise.all(others.map((voter) => voter.settled()));
     await submit(phone, name, await lang());
     await phone.sees('the ballot is recorded', () =>
       Object.keys(localStorage).some((key) => key.endsWith('.receipts')),
     );
-    await look(phone, 'sent');
+    await look(phone, 'sent', room);
 
     await desk.act('close', { item: name });
     await phone.sees('the vote has closed', () => !document.querySelector('[data-view="vote"]'));
@@ -64,7 +66,7 @@ export async function walkThrough(context, name, look) {
       'the result is drawn',
       () => !!document.querySelector('[data-view="results"] .figure :is(li, .reason)'),
     );
-    await look(phone, 'results');
+    await look(phone, 'results', room);
     await phone.page.close();
   } finally {
     others.forEach((voter) => voter.stop());
