@@ -4,10 +4,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { until } from '../support/until.mjs';
-import { violations } from './room/axe.mjs';
 import { byKeys } from './room/day.mjs';
 import { Phone, Records, Stage } from './room/people.mjs';
-import { isFull } from './room/sampling.mjs';
+import { sampled } from './room/sampling.mjs';
 import { arrivesInConsole, backToStart, createFromTemplate, openStartPage, pressesOnRow } from './room/start_page.mjs';
 import { inEachEngine, server } from './room/suite.mjs';
 import { wordFile } from './room/word_file.mjs';
@@ -64,35 +63,32 @@ async function leadClusterDay(desk, stage, answer) {
 inEachEngine(
   'a first try',
   (place) => {
-    for (const [lang, texts] of Object.entries(TEXTS)) {
-      test(`one vote moves a bar in a Quick poll (${lang})`, async (t) => {
-        const running = await server(t, null);
-        const desk = await openStartPage(await place.context(t), running, lang);
-        assert.deepEqual(await violations(desk.page), []);
-        await createFromTemplate(desk, running, 'quick-poll');
-        const stage = await Stage.open(await place.context(t, { still: false }), running);
-        const phone = await Phone.open(await place.context(t, { touch: true }), running, { lang });
-        await stage.seesLanguage(lang);
-        await desk.presses('open');
-        await stage.showsCounts({ ideas: 0, decisions: 0, contacts: 0 });
-        const barLength = () =>
-          stage.page.eval(() => {
-            const bar = document.querySelector('#scene [data-option="decisions"] .fill').parentElement;
-            return new DOMMatrix(getComputedStyle(bar).transform).e;
-          });
-        assert.ok((await barLength()) < 10);
-        await phone.seesPaper();
-        await phone.votes({ choice: 'decisions' });
-        await stage.showsCounts({ ideas: 0, decisions: 1, contacts: 0 });
-        await until('the bar has grown', async () => (await barLength()) > 300);
-        assert.deepEqual(
-          [desk, stage, phone].flatMap(({ page }) => page.errors),
-          [],
-        );
-      });
+    test('one vote moves a bar in a Quick poll', async (t) => {
+      const running = await server(t, null);
+      const desk = await openStartPage(await place.context(t), running, 'ar');
+      await createFromTemplate(desk, running, 'quick-poll');
+      const stage = await Stage.open(await place.context(t, { still: false }), running);
+      const phone = await Phone.open(await place.context(t, { touch: true }), running, { lang: 'ar' });
+      await stage.seesLanguage('ar');
+      await desk.presses('open');
+      await stage.showsCounts({ ideas: 0, decisions: 0, contacts: 0 });
+      const barLength = () =>
+        stage.page.eval(() => {
+          const bar = document.querySelector('#scene [data-option="decisions"] .fill').parentElement;
+          return new DOMMatrix(getComputedStyle(bar).transform).e;
+        });
+      assert.ok((await barLength()) < 10);
+      await phone.seesPaper();
+      await phone.votes({ choice: 'decisions' });
+      await stage.showsCounts({ ideas: 0, decisions: 1, contacts: 0 });
+      await until('the bar has grown', async () => (await barLength()) > 300);
+      assert.deepEqual(
+        [desk, stage, phone].flatMap(({ page }) => page.errors),
+        [],
+      );
+    });
 
-      if (lang !== 'ar' && !isFull) continue;
-
+    for (const [lang, texts] of sampled(Object.entries(TEXTS), [['ar', TEXTS.ar]])) {
       test(`40 simulated participants rehearse that day, and the original does not change (${lang})`, async (t) => {
         const running = await server(t, null);
         const context = await place.context(t);

@@ -90,6 +90,20 @@ const drafted = (phone) =>
     return JSON.stringify(JSON.parse(localStorage.getItem(key ?? '') ?? 'null'));
   });
 
+/** Each of these methods has the same ballot paper as one that stays in `distinctKinds`. */
+const similar = [
+  'qa_upvotes',
+  'star',
+  'condorcet',
+  'ranked_pairs',
+  'stv',
+  'concordance',
+  'pb_mes',
+  'seq_pav',
+  'seq_phragmen',
+];
+const distinctKinds = kinds.filter(({ method }) => !similar.includes(method));
+
 for (const [lang, where] of [
   ['ar', few('chromium')],
   ['en', few()],
@@ -102,10 +116,12 @@ for (const [lang, where] of [
         for (const { method, ballot } of kinds) {
           await opens(byWire, phone, method, lang);
           const made = await makes(phone, ballot);
-          const before = await drafted(phone);
-          await phone.page.reload();
-          await seesPaperOf(phone, method, lang);
-          assert.equal(await drafted(phone), before, `${method}: the draft is as it was`);
+          if (!similar.includes(method)) {
+            const before = await drafted(phone);
+            await phone.page.reload();
+            await seesPaperOf(phone, method, lang);
+            assert.equal(await drafted(phone), before, `${method}: the draft is as it was`);
+          }
           await phone.send();
           await phone.seesState('counted');
           assert.deepEqual(await lastBallots(running, method), [made], method);
@@ -251,20 +267,6 @@ inEachEngine(
   },
   few('chromium'),
 );
-
-/** Each of these methods has the same ballot paper as one that stays in `distinctKinds`. */
-const similar = [
-  'qa_upvotes',
-  'star',
-  'condorcet',
-  'ranked_pairs',
-  'stv',
-  'concordance',
-  'pb_mes',
-  'seq_pav',
-  'seq_phragmen',
-];
-const distinctKinds = kinds.filter(({ method }) => !similar.includes(method));
 
 inEachEngine(
   'papers and results on a small phone',
