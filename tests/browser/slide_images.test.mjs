@@ -2,7 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { setTimeout as pause } from 'node:timers/promises';
 
+import { BOUNCE_MS } from '../../web/desk/state/keys.js';
 import { until } from '../support/until.mjs';
 import { agenda } from './room/agenda.mjs';
 import { isShown, seesElement } from './room/audience.mjs';
@@ -89,13 +91,22 @@ inEachEngine(
       assert.deepEqual(await violations(stage.page), []);
 
       await stage.page.eval(recordFrames);
-      const clicksTo = (wanted) =>
-        until(`the clicker reaches ${JSON.stringify(wanted)}`, async () => {
-          if (await stage.isShowing(wanted)) return true;
+      const shown = () =>
+        stage.page.eval(() =>
+          JSON.stringify([
+            document.getElementById('wall').dataset,
+            document.querySelector('[data-mark="hint"]').innerText,
+          ]),
+        );
+      async function clicksTo(wanted) {
+        for (let presses = 0; !(await stage.isShowing(wanted)); presses++) {
+          assert.ok(presses < 4, `the clicker reaches ${JSON.stringify(wanted)}`);
+          const before = await shown();
           await stage.page.press('PageDown');
-          await new Promise((done) => setTimeout(done, 700)); // presses closer together are one bounce
-          return false;
-        });
+          await until('the projector follows the clicker', async () => (await shown()) !== before, { tell: shown });
+          await pause(BOUNCE_MS);
+        }
+      }
       await clicksTo({ item: 'one', status: 'open' });
       assert.deepEqual(
         await seesImages(stage, '.option-picture img'),
