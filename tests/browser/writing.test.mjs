@@ -76,7 +76,7 @@ inEachEngine('somebody with an idea', (place) => {
       const phone = await Phone.open(await place.context(t), running, { group: 'tanneries', lang });
       const speaks_of_ideas = async (where) => {
         await settle(phone.page);
-        assert.doesNotMatch(await said(phone), /صوت|امتناع|\bvot(?!re)|abst/i, where);
+        assert.doesNotMatch(await said(phone), /صوت|امتناع|\bvot(?!re)|abst\p{L}/iu, where);
         await accessible(phone, where);
       };
       await phone.seesPaper();

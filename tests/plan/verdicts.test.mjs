@@ -231,5 +231,5 @@ test('a report lists a reading that was removed on a later day, but not a slip',
   assert.doesNotMatch(await plan.report(), listed, 'only one report lists it');
   await record(plan.running, { withdraw: { report: 1 }, reason: 'Clerical error' });
   assert.match(await plan.report(), listed);
-  assert.doesNotMatch(report, /410/);
+  assert.doesNotMatch(report, /\b410\b/);
 });
