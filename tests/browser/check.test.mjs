@@ -13,8 +13,9 @@ import { top } from '../support/packages.mjs';
 import { Server } from '../support/server.mjs';
 import { until } from '../support/until.mjs';
 import { agenda } from './room/agenda.mjs';
-import { colours, settle, violations } from './room/axe.mjs';
+import { colours, violations } from './room/axe.mjs';
 import { isFull, rotated } from './room/sampling.mjs';
+import { settle } from './room/settle.mjs';
 import { errorsOf } from './room/skipped_checks.mjs';
 import { atEnd, inEachEngine } from './room/suite.mjs';
 
@@ -147,6 +148,7 @@ inEachEngine('the check page from a stick', (place) => {
               check: node.querySelector('[data-fact="check"] dd').textContent,
               ballots: node.querySelector('[data-fact="ballots"] dd').textContent,
               verdict: node.querySelector('[data-verdict]').dataset.verdict,
+              decision: node.querySelector('.decision').innerText,
               lead: [...node.querySelectorAll('[data-lead]')].map((row) => row.dataset.option).filter(Boolean),
             };
           },
@@ -156,6 +158,7 @@ inEachEngine('the check page from a stick', (place) => {
         assert.equal(card.check, check);
         assert.equal(card.ballots, String(ballots));
         assert.equal(card.verdict, 'right', 'two programs agree');
+        assert.match(card.decision, { one: /تدريب مهني/, points: /مختبر فحص/, order: /مختبر فحص/ }[id]);
         if (id !== 'order') assert.deepEqual(card.lead.sort(), [...result.winners].sort());
       }
     }

@@ -8,11 +8,12 @@ import { test } from 'node:test';
 
 import { top } from '../support/packages.mjs';
 import { until } from '../support/until.mjs';
-import { settle, violations } from './room/axe.mjs';
+import { violations } from './room/axe.mjs';
 import { kinds, kindsAgenda } from './room/kinds.mjs';
 import { Phone } from './room/people.mjs';
 import { recount } from './room/recount.mjs';
 import { few, isFull, sampled } from './room/sampling.mjs';
+import { settle } from './room/settle.mjs';
 import { errorsOf, onlyInChromium } from './room/skipped_checks.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
@@ -89,6 +90,20 @@ const drafted = (phone) =>
     return JSON.stringify(JSON.parse(localStorage.getItem(key ?? '') ?? 'null'));
   });
 
+/** Each of these methods has the same ballot paper as one that stays in `distinctKinds`. */
+const similar = [
+  'qa_upvotes',
+  'star',
+  'condorcet',
+  'ranked_pairs',
+  'stv',
+  'concordance',
+  'pb_mes',
+  'seq_pav',
+  'seq_phragmen',
+];
+const distinctKinds = kinds.filter(({ method }) => !similar.includes(method));
+
 for (const [lang, where] of [
   ['ar', few('chromium')],
   ['en', few()],
@@ -101,10 +116,12 @@ for (const [lang, where] of [
         for (const { method, ballot } of kinds) {
           await opens(byWire, phone, method, lang);
           const made = await makes(phone, ballot);
-          const before = await drafted(phone);
-          await phone.page.reload();
-          await seesPaperOf(phone, method, lang);
-          assert.equal(await drafted(phone), before, `${method}: the draft is as it was`);
+          if (!similar.includes(method)) {
+            const before = await drafted(phone);
+            await phone.page.reload();
+            await seesPaperOf(phone, method, lang);
+            assert.equal(await drafted(phone), before, `${method}: the draft is as it was`);
+          }
           await phone.send();
           await phone.seesState('counted');
           assert.deepEqual(await lastBallots(running, method), [made], method);
@@ -250,20 +267,6 @@ inEachEngine(
   },
   few('chromium'),
 );
-
-/** Each of these methods has the same ballot paper as one that stays in `distinctKinds`. */
-const similar = [
-  'qa_upvotes',
-  'star',
-  'condorcet',
-  'ranked_pairs',
-  'stv',
-  'concordance',
-  'pb_mes',
-  'seq_pav',
-  'seq_phragmen',
-];
-const distinctKinds = kinds.filter(({ method }) => !similar.includes(method));
 
 inEachEngine(
   'papers and results on a small phone',

@@ -1,29 +1,13 @@
 // The projector, the console, a phone and the results page of one workshop. They stay open while the votes are shown in turn.
 
 import { Desk, Phone, Records, Stage } from '../room/people.mjs';
-import { whenDrawn } from '../whole_workshop/page_probes.mjs';
+import { settle } from '../room/settle.mjs';
 import { readHtmlResult, readProjectorTexts, readSvgChart } from './page_probes.mjs';
 
 /** @typedef {import('./votes.mjs').Vote} Vote */
 /** @typedef {import('./compare.mjs').Reading} Reading */
 
 const namesOf = ({ options }) => Object.fromEntries(options.map(({ id, text }) => [id, text.en]));
-
-/** In the page: resolves once two frames in a row are the same, and nothing moves. */
-async function whenUnchanged() {
-  const isMoving = (each) => each.playState === 'running' && each.effect.getComputedTiming().endTime < 3000;
-  for (let last, same = 0, frames = 0; same < 2 && frames < 300; frames++) {
-    await new Promise((resolve) => requestAnimationFrame(resolve));
-    const now = document.body.innerHTML;
-    same = now === last && !document.getAnimations().some(isMoving) ? same + 1 : 0;
-    last = now;
-  }
-}
-
-export async function settle(page) {
-  await page.eval(whenDrawn);
-  await page.eval(whenUnchanged);
-}
 
 /** @param {Phone} phone @param {string} title */
 export async function waitForPhoneResult(phone, title) {
@@ -59,11 +43,11 @@ export class Pages {
     const { server } = workshop;
     await workshop.act('show', { view: 'black', lang: 'en' });
     const [stage, phone, desk, records] = await Promise.all(
-      [Stage, Phone, Desk, Records].map((page) => page.open(context, server)),
+      [Stage, Phone, Desk, Records].map((page) => page.open(context, server, page === Desk ? { mode: 'results' } : {})),
     );
     await phone.page.viewport(390, 800);
+    await records.page.viewport(1280, 200); // the page draws every chart within a window's height of the screen
     await Promise.all([phone, desk, records].map((person) => person.setsLanguage('en')));
-    await desk.switchesTo('results');
     return Object.assign(new Pages(), { workshop, stage, phone, desk, records, viewer: await context.page() });
   }
 
@@ -113,7 +97,7 @@ export class Pages {
     const url = await records.sees(
       `the results page shows ${item.id}`,
       (where, has_chart) => {
-        document.querySelector(where).scrollIntoView();
+        document.querySelector(has_chart ? `${where} .chart-figure` : where).scrollIntoView();
         return !has_chart || document.querySelector(`${where} .chart-figure img`).src;
       },
       card,

@@ -1,24 +1,14 @@
 // What axe finds on a page as it is, once that has come to rest.
 
-import { until } from '../../support/until.mjs';
-import { axeSource } from '../engines/index.mjs';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { top } from '../../support/packages.mjs';
+import { settle } from './settle.mjs';
 import { onlyInChromium } from './skipped_checks.mjs';
 
-/** What has begun to move comes to rest, and the font is there. */
-export const settle = (page) =>
-  until('the page is at rest', () =>
-    page.eval(
-      () =>
-        document.fonts.status === 'loaded' &&
-        document
-          .getAnimations()
-          // Firefox never starts a transition inside a closed <details>.
-          .filter(({ effect }) => effect?.target?.checkVisibility?.() !== false)
-          .every(
-            ({ playState, effect }) => playState !== 'running' || effect?.getComputedTiming().iterations === Infinity,
-          ),
-    ),
-  );
+/** A page loads the minified script in half the time. */
+const axeSource = () => readFileSync(join(top, 'web/node_modules/axe-core/axe.min.js'), 'utf8');
 
 const everything = { type: 'tag', values: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'] };
 

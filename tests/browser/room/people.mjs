@@ -1,8 +1,6 @@
 // What people do at the pages, in their words: a voter with a phone, the facilitator at the desk, the audience before the
 // stage. The pages' hooks (data-view, data-act, …) are named here and beside, and in no test.
 
-import { readFile } from 'node:fs/promises';
-
 import { until } from '../../support/until.mjs';
 import { Person } from './person.mjs';
 
@@ -101,9 +99,13 @@ export function afterClosePress() {
 
 export class Desk extends Person {
   #pressed = new Map(); // key -> when
-  static async open(context, server, at = {}) {
-    const desk = new Desk(await context.page());
-    await desk.page.open(server.address('desk', at));
+
+  /** @param {object} [at] members of `address`, and a `mode`, which spares loading Present and its projector first */
+  static async open(context, server, { mode, ...at } = {}) {
+    const desk = new Desk(await context.page()),
+      url = new URL(server.address('desk', at));
+    if (mode) url.searchParams.set('mode', mode);
+    await desk.page.open(url.href);
     await desk.sees('the desk is there', () => document.body.dataset.view === 'cockpit');
     return desk;
   }
@@ -246,14 +248,5 @@ export class Records extends Person {
       /right|wrong|withheld|failed/.test(document.querySelector('[data-check]').dataset.check),
     );
     return this.page.eval(() => document.querySelector('[data-check]').dataset.check);
-  }
-
-  /** The file that the button hands out, as text; only the driver of Chromium gives it to us. */
-  async downloads(form) {
-    const [download] = await Promise.all([
-      this.page.raw.waitForEvent('download'),
-      this.click(`[data-act="download-${form}"]`),
-    ]);
-    return readFile(await download.path(), 'utf8');
   }
 }
