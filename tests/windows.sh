@@ -25,7 +25,7 @@ check_under_wine() {
     check "WebSocket conformance" env SAWT_ECHO="$SAWT_PROGRAM" SAWT_EXE="$tests/sawt-echo.exe" "$linux/tests/net/conformance_tests"
     check "counting, folders and exports" node_tests "Windows program" tests/windows/program.test.mjs
     check "the desktop app" node_tests "Windows desktop app" tests/windows/desktop.test.mjs
-    check "a whole day in the browser" node tests/browser/run.mjs tests/browser/sample.test.mjs
+    check "a whole day in the browser" tests/run_test.sh sample node --test-reporter=spec tests/browser/sample.test.mjs
     # With Wine's own errors, which tell its failures from the program's.
     check "200 kills" env WINEDEBUG=-all,err+all node tests/kill/kill_run.mjs 200
     check "1,000 phones" node tests/windows/phones.mjs

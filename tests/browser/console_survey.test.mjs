@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 
+import { serverNow } from '../support/server_clock.mjs';
 import { until } from '../support/until.mjs';
 import { violations } from './room/axe.mjs';
 import { addsVote, editsItem, entersMode, saves, unfolds } from './room/editor.mjs';
@@ -55,9 +56,9 @@ inEachEngine(
       assert.equal(await desk.page.eval((all) => document.querySelectorAll(all).length, refused), 0);
       await entersMode(desk, 'present');
 
-      const deadline = Date.now() + 14 * DAY_MS;
+      const deadline = serverNow() + 14 * DAY_MS;
       await desk.presses('survey-start');
-      await entersDeadline(desk, Date.now() + 61 * DAY_MS);
+      await entersDeadline(desk, serverNow() + 61 * DAY_MS);
       await desk.click('[data-act="survey-start-sure"]');
       await desk.sees('the limit', () => document.querySelector('dialog .wrong').textContent.includes('60 days'));
       await entersDeadline(desk, deadline);
