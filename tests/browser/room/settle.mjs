@@ -11,7 +11,7 @@ async function unfinished() {
     effect?.getComputedTiming().iterations !== Infinity &&
     effect?.target?.checkVisibility?.() !== false;
   for (let frames = 0; ; frames++) {
-    if (document.documentElement.dataset.pending) return 'a module, request or render (web/shared/pending.js)';
+    if (document.documentElement.dataset.unsettled) return 'a module, request or render (web/shared/pending.js)';
     if (document.fonts.status !== 'loaded') return 'a font';
     if ([...document.images].some(({ complete, loading }) => !complete && loading !== 'lazy')) return 'an image';
     if (document.getAnimations().some(isMoving)) return 'a transition';

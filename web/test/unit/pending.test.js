@@ -17,7 +17,7 @@ test('the page is pending until its last task has ended, also if one fails or en
     failing = whilePending(Promise.reject(new Error('offline')));
   end();
   end();
-  assert.deepEqual(data, { pending: '1' });
+  assert.deepEqual(data, { unsettled: '1' });
   await assert.rejects(failing, /offline/);
   assert.deepEqual(data, {});
 });
@@ -31,7 +31,7 @@ test('a scheduled render is pending until it runs', (t) => {
     );
   store.schedule();
   store.schedule();
-  assert.deepEqual(data, { pending: '1' });
+  assert.deepEqual(data, { unsettled: '1' });
   frames.pop()();
   assert.deepEqual(data, {});
 });
