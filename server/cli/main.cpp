@@ -40,7 +40,7 @@ int main(int argc, char** argv) {
     if (sodium_init() < 0) return fail(1, "the system's random number generator is not available");
     if (argc == 1) return run_desktop_app();
 
-    CLI::App app{"Sawt: live voting for workshops, with a ballot log that anyone can verify.", "sawt"};
+    CLI::App app{"Sawt: live voting for workshops, with a signed log that anyone can verify.", "sawt"};
     app.allow_windows_style_options(false);  // /data is a path on every system
     std::string version = "sawt " SAWT_VERSION "\nreads agendas and messages of version 1, data folders up to format " +
         std::to_string(sawt::log::sqlite_format) + ", databases up to format " +
