@@ -143,14 +143,15 @@ inEachEngine(
       await until(`both logs are ${state}`, async () => (await states()) === `${state},${state}`, { tell: states });
     });
 
-    test('the console says what the groups share and what divides them', async (t) => {
+    test('the console says what the groups share, what divides them and how many of each voted', async (t) => {
       const options = ['Lab', 'School', 'Shop', 'Fair'].map((text) => ({ id: text, text }));
       const running = await server(t, {
         ...emptyAgenda([{ id: 'rank', kind: 'vote', title: 'Rank', method: 'borda', options }]),
         groups: ['firms', 'officials'].map((id) => ({ id, name: id })),
         settings: { group_limit: 1 },
       });
-      const hall = await voters(t, running, ['firms', 'officials']);
+      const [locked_phone, ...hall] = await voters(t, running, ['firms', 'firms', 'officials']);
+      locked_phone.stop();
       const desk = await Desk.open(await place.context(t), running);
       await desk.setsLanguage('en');
       await desk.opens('rank');
@@ -165,6 +166,9 @@ inEachEngine(
         );
         return common.includes('School') && divides.includes('Lab');
       });
+      const turnouts = () =>
+        [...document.querySelectorAll('.group-ballots')].map(({ innerText }) => innerText.replace(/\p{Cf}/gu, ''));
+      assert.deepEqual(await desk.page.eval(turnouts), ['1 of 2', '1 of 1']);
     });
   },
   ['chromium'],
