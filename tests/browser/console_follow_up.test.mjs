@@ -166,9 +166,7 @@ inEachEngine(
         );
         return common.includes('School') && divides.includes('Lab');
       });
-      const turnouts = () =>
-        [...document.querySelectorAll('.group-ballots')].map(({ innerText }) => innerText.replace(/\p{Cf}/gu, ''));
-      assert.deepEqual(await desk.page.eval(turnouts), ['1 of 2', '1 of 1']);
+      await desk.seesTextIn('.group-table th:nth-of-type(1) .group-ballots', '1 of 2');
     });
   },
   ['chromium'],

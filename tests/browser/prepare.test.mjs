@@ -11,7 +11,6 @@ import {
   addsItem,
   addsVote,
   editsItem,
-  entersMode,
   pastes,
   saves,
   seesInPreview,
