@@ -1,8 +1,6 @@
 // The three engines behind one interface: a browser has contexts (each a visitor with a storage of their own), a context has
 // pages. SAWT_ENGINES=chromium,webkit runs fewer while something is being worked on.
 
-import { need } from '../../support/packages.mjs';
-
 const launchers = {
   chromium: () => import('./chromium.mjs'),
   firefox: () => import('./firefox.mjs'),
@@ -32,5 +30,3 @@ export async function launch(engine, how) {
     }
   }
 }
-
-export const axeSource = () => need('axe-core').source;
