@@ -56,8 +56,11 @@ test('a replacement gives the objectives and feeds later steps, and every docume
     'phones list only the vote that counts',
   );
   const notice = /An earlier vote on this question was annulled \(reason: A ninth priority; ballots: 6\)/;
-  for (const name of ['strategy.docx', 'minutes.docx'])
-    assert.match(plain(wordText(await day.file(name))), notice, name);
+  for (const name of ['strategy.docx', 'minutes.docx']) {
+    const text = plain(wordText(await day.file(name)));
+    assert.match(text, notice, name);
+    assert.doesNotMatch(text, /Nothing is adopted now/, 'only the vote that counts has a present outcome');
+  }
   assert.match(plain((await day.csv()).map(({ note }) => note).join()), notice);
   assert.equal((await day.sheets()).length, 2, 'the vote log keeps the annulled ballots');
   assert.match(String(unzipped(await day.file('votes.xlsx')).get('xl/workbook.xml')), /activeTab="1"/);

@@ -197,7 +197,7 @@ std::vector<history_line> history_of(const voice& in, const minutes& told) {
     for (auto line = lines.rbegin(); line != lines.rend(); ++line) {
         const decision& vote = *line->vote;
         const bool has_outcome = vote.status == item_status::closed && decides(vote.plan) &&
-            !vote.plan.options.empty() && !vote.plan.runoff_of;
+            !vote.plan.options.empty() && !vote.plan.runoff_of && !vote.is_replaced;
         if (has_outcome && concluded.insert(&vote).second)
             line->outcome = outcome_sentences(in, vote, vote.decided, present_outcome);
     }
