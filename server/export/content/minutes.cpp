@@ -40,11 +40,11 @@ std::vector<group_cut> cuts_of(const item& vote, const std::string& shown) {
 }
 
 // What closed a round after it was last opened: an open round that is made void is closed by that.
-const step* closing_step(
-    const chronicle& of, std::string_view item, round_number round, const std::optional<step>& opened) {
+const step* closing_step(const chronicle& of, std::string_view item, round_number round) {
+    const step* opened = of.last_step(deed::open, item, round);
     const auto found = std::find_if(of.steps().begin(), of.steps().end(), [&](const step& one) {
         const bool closes = one.what == deed::close || (one.what == deed::annul && one.option.empty());
-        return closes && one.item == item && one.round == round && (!opened || one.entry > opened->entry);
+        return closes && one.item == item && one.round == round && (opened == nullptr || one.entry > opened->entry);
     });
     return found == of.steps().end() ? nullptr : &*found;
 }
@@ -85,8 +85,9 @@ decision decision_of(const chronicle& of, const item_state& it, const vote_round
     told.status = round.status;
     told.revealed = round.revealed;
     told.is_announced = round.is_announced;
-    if (const step* opened = of.last_step(deed::open, it.plan.id, round.number)) told.opened = *opened;
-    if (const step* closed = closing_step(of, it.plan.id, round.number, told.opened);
+    if (const auto opened = std::ranges::find(of.steps(), round.opened, &step::entry); opened != of.steps().end())
+        told.opened = *opened;
+    if (const step* closed = closing_step(of, it.plan.id, round.number);
         closed != nullptr && round.status == item_status::closed)
         told.closed = *closed;
     told.role = role_of(of.state(), it);

@@ -64,9 +64,9 @@ struct decision {
     bool speaks = false;      // for the vote, in one line: the round that stands, else the one that tells why none does
     item_status status = item_status::waiting;
     bool revealed = false;
-    bool is_announced = false;  // of a runoff, as in vote_round
-    std::optional<step> opened,
-        closed;  // the newest of each; a round that was opened again is not closed until it is closed again
+    bool is_announced = false;   // of a runoff, as in vote_round
+    std::optional<step> opened;  // the first opening
+    std::optional<step> closed;  // the last close; none while the round is open again
     item_role role = item_role::poll;
     std::vector<notice> notices;
     std::string check;
