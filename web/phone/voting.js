@@ -47,6 +47,8 @@ export function createVoting(storage, outbox, kindOf) {
   const reopened = new Map();
   /** @type {Map<string, Message>} */
   const refusals = new Map();
+  /** Refusals of late ballots that were shown while their vote was closed. @type {WeakSet<Message>} */
+  const seen_closed = new WeakSet();
 
   const { fitting, draftOf, touch } = createDrafts(storage, kindOf);
 
@@ -71,6 +73,14 @@ export function createVoting(storage, outbox, kindOf) {
     }
   }
 
+  /** When a vote is reopened, a ballot that came too late is an unsent draft again. @param {Item} item @param {number} round */
+  function refusalOf(item, round) {
+    const refusal = refusals.get(keyOf(item, round)) ?? null;
+    if (refusal?.reason !== 'closed' || round !== item.round) return refusal;
+    if (item.status !== 'open') seen_closed.add(refusal);
+    return item.status === 'open' && seen_closed.has(refusal) ? null : refusal;
+  }
+
   return {
     /** @param {Item} item @param {number} round @param {Mine|undefined} counted @returns {Standing} */
     standing(item, round, counted) {
@@ -78,7 +88,7 @@ export function createVoting(storage, outbox, kindOf) {
       const key = keyOf(item, round),
         kept = storage.get(DRAFTS)?.[key];
       const pending = outbox.waiting(item.id, round),
-        refusal = refusals.get(key) ?? null;
+        refusal = refusalOf(item, round);
       const mine = counted?.round === round ? counted : null;
       const open = reopened.has(key) && item.status === 'open';
       const touched = !!kept && !same(finished(item, kept), finished(item, mine?.ballot));

@@ -263,6 +263,17 @@ test('a change leaves the counted vote standing until the new one is sent, and c
   assert.equal(v.sent.length, 1);
 });
 
+test('a ballot that came after the close is an unsent draft once the vote is reopened', () => {
+  const v = voter(),
+    standingWhile = (status) => v.voting.standing({ ...item, status }, 1, undefined);
+  v.voting.cast(item, { choice: 'x' });
+  v.outbox.answer({ type: 'refused', id: v.sent[0].id, reason: 'closed', retry: false });
+  assert.equal(standingWhile('open').name, 'refused', 'the phone has not yet heard of the close');
+  assert.equal(standingWhile('closed').name, 'refused');
+  const { name, touched, draft } = standingWhile('open');
+  assert.deepEqual([name, touched, draft], ['draft', true, { choice: 'x' }]);
+});
+
 test('a refused ballot stays on the paper with the reason, until it is touched', () => {
   const v = voter();
   v.voting.touch(/** @type {any} */ (item), (ballot, it) => choose(it, ballot, 'x'));
