@@ -49,6 +49,10 @@ inEachEngine('Vote again', (place) => {
     await desk.seesTextIn('[data-dialog="round"]', 'Ballots cast: 2');
     await desk.click('[data-act="again-options"]');
     await desk.page.raw.locator('[data-field="new-options"]').fill([...NAMES, '٤- Insurance'].join('\n'));
+    await desk.page.press('Escape');
+    await desk.presses('round');
+    await desk.click('[data-act="again-options"]');
+    assert.match(await desk.valueIn('[data-field="new-options"]'), /Insurance/, 'Escape keeps the edited list');
     await desk.click('[data-dialog="round"] [data-act="round-sure"]');
     await phone.seesTextIn('main', 'Insurance');
     await phone.seesTextIn('[data-notice="repeated"]', 'The options changed');

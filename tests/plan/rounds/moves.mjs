@@ -6,7 +6,7 @@ import {
   repeatCommand,
   replacementCommands,
   voteAgainChoices,
-  withOptionLines,
+  withEntries,
 } from '../../../web/desk/present/vote_again.js';
 import { hasBallots } from '../../../web/desk/state/ui.js';
 import { itemsInOrder } from '../../../web/shared/store.js';
@@ -50,7 +50,8 @@ function* voteAgainMoves({ state }, item, { other_list }) {
   if (choices.includes('round') && has_round_left) yield ['another-round', sending({ do: 'round', item: item.id })];
   if (choices.includes('test') && has_round_left) yield ['was-a-test', sending(repeatCommand(item, 'A test'))];
   if (choices.includes('options') && other_list && !item.replaces && hasBallots(state, item)) {
-    const what = withOptionLines(state, item, other_list, String);
+    const entries = other_list.map((text) => ({ text, detail: '' })),
+      what = withEntries(state, item, entries, String);
     yield ['change-options', sending(...replacementCommands(state, item, what, 'Other options'))];
   }
 }

@@ -10,6 +10,7 @@ import { randomSuffix, withIds } from '../editor/ids.js';
 import { definitionOf } from '../editor/item_definition.js';
 import { bulletsOf } from '../paste/list/bullets.js';
 import { numberAt } from '../paste/list/numbers.js';
+import { listed } from '../paste/list/read_list.js';
 import { fittedParams } from '../ideas/carry.js';
 import { isAnnulled } from '../ideas/source_changes.js';
 import { isLocked } from '../prepare/undo.js';
@@ -17,6 +18,7 @@ import { hasProgress } from '../projects/progress.js';
 import { canReopen, hasBallots } from '../state/ui.js';
 
 /** @typedef {import('../../shared/wire.js').Option} Option */
+/** @typedef {{text: string, detail: string}} Entry an option as it is edited */
 /** @typedef {'test' | 'options' | 'round'} Choice */
 
 /** A budget's options need costs, and those of a motion, a runoff or a review are fixed. @param {State} state @param {Item} item */
@@ -64,45 +66,71 @@ export const isOnlyTest = (state, item) =>
   );
 
 /** @param {string} text */
-export const asLine = (text) => text.replace(/\s+/gu, ' ').trim();
+const asLine = (text) => text.replace(/\s+/gu, ' ').trim();
+
+/** @param {Option} option @param {(text: T) => string} textOf @returns {Entry} */
+export const entryOf = ({ text, detail }, textOf) => ({
+  text: asLine(textOf(text)),
+  detail: asLine(textOf(detail ?? '')),
+});
+
+/** An option's details are indented below it, so they stay when it is reworded. @param {Entry[]} entries */
+export const listOf = (entries) =>
+  entries.map(({ text, detail }) => `${text}\n${detail && `    ${detail}\n`}`).join('');
 
 /**
  * The options in an edited list. A new line loses the bullet or number that it was copied with.
- * @param {string} list @param {string[]} old_lines
+ * @param {string} list @param {Entry[]} old
  */
-export function optionLinesOf(list, old_lines) {
+export function entriesIn(list, old) {
   /** @param {string} line */
   function withoutMark(line) {
+    if (old.some(({ text, detail }) => line === text || line === detail)) return line;
     const number = numberAt(line),
       mark = number && number.sign !== 'weak' ? number : bulletsOf([line])[0];
     return asLine(line.slice(mark?.length ?? 0)) || line;
   }
-  const lines = list.split('\n').map(asLine).filter(Boolean);
-  return lines.map((line) => (old_lines.includes(line) ? line : withoutMark(line)));
+  /** @type {Entry[]} */
+  const entries = [];
+  const lines = list.split('\n').filter(asLine),
+    indentOf = (/** @type {string} */ line) => line.search(/\S/u);
+  for (const line of lines) {
+    const text = withoutMark(asLine(line)),
+      above = entries.at(-1),
+      // One space before an option is a slip of the hand.
+      is_indented = line.startsWith('\t') ? !lines[0].startsWith('\t') : indentOf(line) > indentOf(lines[0]) + 1;
+    if (above && is_indented) above.detail = listed([above.detail, text].filter(Boolean));
+    else entries.push({ text, detail: '' });
+  }
+  return entries;
 }
 
 /**
  * The vote with another list of options. An unchanged line keeps its option's id, translations and image.
- * @param {State} state @param {Item} item @param {string[]} lines distinct @param {(text: T) => string} textOf
+ * @param {State} state @param {Item} item @param {Entry[]} entries with distinct texts @param {(text: T) => string} textOf
  * @returns {Record<string, any>} a definition with a new id, which `replace` ignores
  */
-export function withOptionLines(state, item, lines, textOf) {
+export function withEntries(state, item, entries, textOf) {
   const old = item.options ?? [];
-  /** @param {string} line @returns {Partial<Option>} */
-  function optionOf(line) {
-    const kept = old.find(({ text }) => asLine(textOf(text)) === line),
-      from = kept?.from?.filter((source) => !isAnnulled(state, source));
-    return kept ? { ...kept, from: from?.length ? from : undefined } : { text: line };
+  /** @param {Entry} entry @returns {Partial<Option>} */
+  function optionOf(entry) {
+    const kept = old.find((option) => entryOf(option, textOf).text === entry.text),
+      from = kept?.from?.filter((source) => !isAnnulled(state, source)),
+      // Unchanged details keep their translations, also below a reworded option.
+      described = [...(kept ? [kept] : []), ...old].find((option) => entryOf(option, textOf).detail === entry.detail),
+      detail = entry.detail ? (described?.detail ?? entry.detail) : undefined;
+    return kept ? { ...kept, detail, from: from?.length ? from : undefined } : { text: entry.text, detail };
   }
-  const options = withIds(lines.map(optionOf), old, 'o', randomSuffix());
+  const options = withIds(entries.map(optionOf), old, 'o', randomSuffix());
+  /** @param {string} path */
+  function isUnchanged(path) {
+    const [part, id, member] = path.split('/'),
+      [before, after] = [old, options].map((all) => all.find((option) => option.id === id));
+    return part !== 'options' || (!!after && (member !== 'detail' || after.detail === before?.detail));
+  }
   /** @template Value @param {Record<string, Value> | undefined} by_path */
   const withoutRemoved = (by_path) =>
-    by_path &&
-    Object.fromEntries(
-      Object.entries(by_path).filter(
-        ([path]) => !path.startsWith('options/') || options.some(({ id }) => path.startsWith(`options/${id}/`)),
-      ),
-    );
+    by_path && Object.fromEntries(Object.entries(by_path).filter(([path]) => isUnchanged(path)));
   const changes = {
     id: `vote-${randomId().slice(0, 8)}`,
     params: fittedParams(item, options.length),

@@ -13,22 +13,26 @@ import { verbOf } from '../state/verbs.js';
 import { reopen } from './actions.js';
 import { stockReason } from './annul_round.js';
 import {
-  asLine,
   ballotsToAnnul,
+  entriesIn,
+  entryOf,
   isOnlyTest,
+  listOf,
   needsTypedReason,
-  optionLinesOf,
   repeatCommand,
   replacementCommands,
   voteAgainChoices,
   voteAgainLabel,
-  withOptionLines,
+  withEntries,
 } from './vote_again.js';
 
 /** @typedef {import('./vote_again.js').Choice} Choice */
 
 /** The server's placeholder for an option that quotes a hidden idea. */
 const HIDDEN_OPTION = /^\[… \d+\]$/u;
+
+/** By a vote's id and its list, the edited list of a dialog that was closed with Escape or its close button. @type {Map<string, string>} */
+const unfinished = new Map();
 
 /**
  * The commands name the round that was in view when the dialog opened, so that a change on another console refuses them.
@@ -42,10 +46,12 @@ export function VoteAgainDialog({ item }) {
     annuls = hasBallots(state, state.items[item.id] ?? item),
     // No choice that annuls a result is selected for the facilitator.
     [choice, setChoice] = useState(choices.find((one) => one === 'round' || !annuls)),
-    old_lines = (item.options ?? []).map(({ text }) => asLine(textOf(text))),
-    [list, setList] = useState(`${old_lines.filter((line) => !HIDDEN_OPTION.test(line)).join('\n')}\n`),
+    old = (item.options ?? []).map((option) => entryOf(option, textOf)),
+    key = `${item.id}\n${listOf(old)}`,
+    [list, setList] = useState(unfinished.get(key) ?? listOf(old.filter(({ text }) => !HIDDEN_OPTION.test(text)))),
     [reason, setReason] = useState('');
-  const lines = optionLinesOf(list, old_lines),
+  const entries = entriesIn(list, old),
+    lines = entries.map(({ text }) => text),
     title = t(voteAgainLabel(state, state.items[item.id] ?? item)),
     asks_reason = annuls && !!choice && choice !== 'round' && needsTypedReason(item),
     offers_clean_start = choice === 'test' && isOnlyTest(state, item),
@@ -62,8 +68,8 @@ export function VoteAgainDialog({ item }) {
     if (repeated) throw new Error(t('again_equal_options', { text: repeated }));
     if (lines.length < 2) throw new Error(t('carry_too_few'));
     if (lines.length > OPTIONS_MAX) throw new Error(t('wrong_too_many_options'));
-    if (lines.join('\n') === old_lines.join('\n')) throw new Error(t('again_same_list'));
-    return replacementCommands(state, state.items[item.id], withOptionLines(state, item, lines, textOf), text);
+    if (listOf(entries) === listOf(old)) throw new Error(t('again_same_list'));
+    return replacementCommands(state, state.items[item.id], withEntries(state, item, entries, textOf), text);
   }
 
   async function confirm() {
@@ -84,7 +90,7 @@ export function VoteAgainDialog({ item }) {
       name="round"
       title={title}
       actions={[
-        { act: 'cancel', label: t('void_leave') },
+        { act: 'cancel', label: t('void_leave'), run: () => void unfinished.delete(key) },
         isWritten(item) &&
           choices.includes('round') &&
           canReopen(item) && {
@@ -123,9 +129,12 @@ export function VoteAgainDialog({ item }) {
                 name="new-options"
                 label={t('again_list')}
                 hint={t('again_list_count', { count: lines.length })}
-                rows={Math.min(10, old_lines.length + 1)}
+                rows={Math.min(10, listOf(old).split('\n').length)}
                 value={list}
-                onChange={setList}
+                onChange={(edited) => {
+                  unfinished.set(key, edited);
+                  setList(edited);
+                }}
               />
             )}
           </div>

@@ -92,7 +92,7 @@ function outlineIn(text, { costs, by_line, titled = false, included = [] }) {
 }
 
 /** @param {string[]} parts @returns {string} one text, with a semicolon between parts that have no punctuation of their own */
-function listed(parts) {
+export function listed(parts) {
   const semicolon = /\p{Script=Arabic}/u.test(parts.join('')) ? '؛' : ';';
   return parts
     .map((part, at) => (at === parts.length - 1 || /[.:;؛,،!?؟]$/u.test(part) ? part : part + semicolon))

@@ -1,0 +1,51 @@
+// The edited list of Vote again.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { entriesIn, entryOf, listOf, withEntries } from '../../desk/present/vote_again.js';
+
+const both = (en, ar) => ({ en, ar });
+const item = {
+  ...{ id: 'vote', kind: 'vote', title: 'What comes first?', method: 'dots', params: { dots: 3 }, rounds: [] },
+  options: [
+    { id: 'roads', text: both('Roads', 'الطرق'), detail: both('1. The east; the old town', 'الشرق؛ البلدة القديمة') },
+    { id: 'water', text: both('Water', 'المياه'), detail: both('Leaks', 'التسرب') },
+    { id: 'park', text: both('Park', 'حديقة') },
+  ],
+  originals: { 'options/water/text': 'en', 'options/water/detail': 'en', 'options/roads/text': 'en' },
+};
+const textOf = (text) => text.en ?? text;
+const old = item.options.map((option) => entryOf(option, textOf));
+
+/** The definition as it is sent. */
+function edited(change) {
+  const entries = entriesIn(change(listOf(old)), old);
+  return JSON.parse(JSON.stringify(withEntries({ items: {} }, item, entries, textOf)));
+}
+
+test('an unchanged list gives the same options', () => {
+  assert.deepEqual(edited((list) => list).options, item.options);
+  assert.deepEqual(edited((list) => list.replace('Park', ' Park')).options, item.options);
+});
+
+test('a reworded option is a new one, and keeps its details in every language', () => {
+  const [{ id, ...reworded }, ...others] = edited((list) => list.replace('Roads', 'Roads and repairs')).options;
+  assert.notEqual(id, 'roads');
+  assert.deepEqual(reworded, { text: 'Roads and repairs', detail: item.options[0].detail });
+  assert.deepEqual(others, item.options.slice(1));
+});
+
+test('an indented line is a detail, and the option above it stays the same option', () => {
+  for (const indent of ['  ', '\t']) {
+    const { options, originals } = edited((list) => list.replace('Leaks', `Leaks\n${indent}- Wells`));
+    assert.deepEqual(options[1], { ...item.options[1], detail: 'Leaks; Wells' });
+    assert.equal(options.length, 3);
+    assert.deepEqual(Object.keys(originals), ['options/water/text', 'options/roads/text']);
+  }
+});
+
+test('a list that is indented as a whole has no details', () => {
+  for (const list of ['    - Library\n    - Clinic', '\tLibrary\n\tClinic'])
+    assert.equal(listOf(entriesIn(list, old)), 'Library\nClinic\n');
+});
