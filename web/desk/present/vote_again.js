@@ -96,13 +96,24 @@ export function entriesIn(list, old) {
     indentOf = (/** @type {string} */ line) => line.search(/\S/u);
   for (const line of lines) {
     const text = withoutMark(asLine(line)),
-      above = entries.at(-1),
+      above = entries[entries.length - 1],
       // One space before an option is a slip of the hand.
       is_indented = line.startsWith('\t') ? !lines[0].startsWith('\t') : indentOf(line) > indentOf(lines[0]) + 1;
     if (above && is_indented) above.detail = listed([above.detail, text].filter(Boolean));
     else entries.push({ text, detail: '' });
   }
   return entries;
+}
+
+/**
+ * Deleting only an option's line leaves its details below the option before it.
+ * @param {Entry[]} entries @param {Entry[]} old @returns {string | undefined} such details, if they are below an unchanged option
+ */
+export function strayDetail(entries, old) {
+  const removed = old.filter(({ text, detail }) => detail && !entries.some((entry) => entry.text === text)),
+    hasGained = (/** @type {Entry} */ entry, /** @type {string} */ detail) =>
+      entry.detail.includes(detail) && old.some((one) => one.text === entry.text && !one.detail.includes(detail));
+  return removed.find(({ detail }) => entries.some((entry) => hasGained(entry, detail)))?.detail;
 }
 
 /**

@@ -21,6 +21,7 @@ import {
   needsTypedReason,
   repeatCommand,
   replacementCommands,
+  strayDetail,
   voteAgainChoices,
   voteAgainLabel,
   withEntries,
@@ -66,6 +67,8 @@ export function VoteAgainDialog({ item }) {
     if (choice === 'test') return [repeatCommand(item, text)];
     const repeated = lines.find((line, at) => lines.indexOf(line) < at);
     if (repeated) throw new Error(t('again_equal_options', { text: repeated }));
+    const stray = strayDetail(entries, old);
+    if (stray) throw new Error(t('again_stray_detail', { text: stray }));
     if (lines.length < 2) throw new Error(t('carry_too_few'));
     if (lines.length > OPTIONS_MAX) throw new Error(t('wrong_too_many_options'));
     if (listOf(entries) === listOf(old)) throw new Error(t('again_same_list'));

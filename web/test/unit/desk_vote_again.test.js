@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { entriesIn, entryOf, listOf, withEntries } from '../../desk/present/vote_again.js';
+import { entriesIn, entryOf, listOf, strayDetail, withEntries } from '../../desk/present/vote_again.js';
 
 const both = (en, ar) => ({ en, ar });
 const item = {
@@ -43,6 +43,21 @@ test('an indented line is a detail, and the option above it stays the same optio
     assert.equal(options.length, 3);
     assert.deepEqual(Object.keys(originals), ['options/water/text', 'options/roads/text']);
   }
+});
+
+test('the details of a deleted option do not pass to the unchanged option before it', () => {
+  const strayAfter = (...lines) =>
+    strayDetail(
+      entriesIn(
+        lines.reduce((list, [from, to]) => list.replace(from, to), listOf(old)),
+        old,
+      ),
+      old,
+    );
+  assert.equal(strayAfter(['Water\n', '']), 'Leaks');
+  assert.equal(strayAfter(['Water\n    Leaks\n', '']), undefined);
+  assert.equal(strayAfter(['Water', 'Clean water']), undefined);
+  assert.equal(strayAfter(['Water\n', ''], ['Roads', 'Roads and water']), undefined, 'a merged option can have both');
 });
 
 test('a list that is indented as a whole has no details', () => {
