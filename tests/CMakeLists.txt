@@ -15,7 +15,9 @@ set(basic_tests unit counting documents privacy releases lifecycle images transf
   formats_commands kill_program kill_secret_close backup
   "plan_.*" "plain_(forms|audience|survey)" "workspaces_.*" "docs_.*" edited_agenda wifi_password strangers input_files desktop
   connection_check built_in_pages following language_fallback scale_labels "script_.*" "browser_(main_job|whole_workshop)")
-set(need_other_tools plan_schemas docs_catalogues)
+# These match a pattern above, but need other tools or search many states.
+set(not_basic plan_schemas docs_catalogues docs_browsers plan_rounds_search plan_attendance_grid plan_assistant_effects plan_revisions
+  plan_editions plan_register_history)
 list(JOIN basic_tests | basic_pattern)
 
 # What some tests need besides the build requirements, as PATTERN:TOOLS. Without a tool, run_test.sh reports a skip that names it.
@@ -74,7 +76,7 @@ function(add_test)
   set_tests_properties(${test_NAME} PROPERTIES SKIP_RETURN_CODE 77)
 
   set(label extended)
-  if(test_NAME MATCHES "^(${basic_pattern})$" AND NOT test_NAME IN_LIST need_other_tools)
+  if(test_NAME MATCHES "^(${basic_pattern})$" AND NOT test_NAME IN_LIST not_basic)
     set(label basic)
   endif()
   has_long_cases(is_partly_long ${test_COMMAND})

@@ -14,7 +14,6 @@ import { sceneOf } from '../../web/stage/scene.js';
 import { htmlText } from '../documents/html_text.mjs';
 import { slidesText, wordText } from '../documents/office_text.mjs';
 import { agendaOf, poll } from '../support/agenda.mjs';
-import { isShort } from '../support/long_cases.mjs';
 import { assertRecountAgrees } from '../support/piles.mjs';
 import { Server } from '../support/server.mjs';
 import { until } from '../support/until.mjs';
@@ -115,12 +114,10 @@ async function hold(ready, situation) {
   }
 }
 
-const cases = model.CASES.filter((_, at) => !isShort || at % 7 === 0);
-
-test(`screens and documents give the model's numbers in ${cases.length} cases`, async () => {
+test(`screens and documents give the model's numbers in ${model.CASES.length} cases`, async () => {
   const failures = [];
-  for (let first = 0; first < cases.length && failures.length === 0; first += CASES_PER_SERVER) {
-    const waiting = cases.slice(first, first + CASES_PER_SERVER),
+  for (let first = 0; first < model.CASES.length && failures.length === 0; first += CASES_PER_SERVER) {
+    const waiting = model.CASES.slice(first, first + CASES_PER_SERVER),
       server = await Server.start(agendaOf([poll('unused')]));
     async function work() {
       for (let situation; (situation = waiting.shift());)

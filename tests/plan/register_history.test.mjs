@@ -1,11 +1,11 @@
 // Random histories of a plan. Every output agrees with an independent model, and versions and reports keep their figures.
 
 import assert from 'node:assert/strict';
+import { test } from 'node:test';
 
 import { wordText } from '../documents/office_text.mjs';
 import { Facilitator } from '../support/client.mjs';
 import { call, readJson } from '../support/http.mjs';
-import { test } from '../support/long_cases.mjs';
 import { emptyServer, logKeyOf, open, save, verified, workshopAt } from '../transfer/workshops.mjs';
 import { RandomHistory } from './random_history.mjs';
 import { projectsOf, readRegister } from './register.mjs';
@@ -158,46 +158,42 @@ async function assertVerified({ running, model }) {
 }
 
 for (const seed of SEEDS)
-  test(
-    `a history agrees with the model, through kills and a workshop file (seed ${seed})`,
-    { long: seed !== SEEDS[0] },
-    async (t) => {
-      const history = await RandomHistory.begin(t, seed),
-        { running, model, random } = history,
-        fixed = [],
-        fix = async (kind, number) => fixed.push([kind, number, await fixedContent(history, running, kind, number)]),
-        steps = {
-          ...history.steps,
-          approve: async () => fix('version', await history.approve()),
-          issue: async () => fix('report', await history.issue()),
-        };
-      if (random.in(0.5)) await steps.approve();
-      await history.replaceProject();
-      for (let period = 0; period < PERIODS; period++) {
-        await history.wait();
-        for (const name of history.shuffled([...Object.keys(steps), 'revise', 'measure', 'update'])) {
-          await steps[name]();
-          const date = history.dayFrom(),
-            step = `${name} on ${history.today}, and the plan of ${date}`;
-          assert.deepEqual(
-            {
-              step,
-              now: figuresOf(await readRegister(running)),
-              then: figuresOf(await readRegister(running, `date=${date}`)),
-            },
-            { step, now: model.live(history.today), then: model.at(date) },
-          );
-        }
-        await assertCurrentOutputs(history);
+  test(`a history agrees with the model, through kills and a workshop file (seed ${seed})`, async (t) => {
+    const history = await RandomHistory.begin(t, seed),
+      { running, model, random } = history,
+      fixed = [],
+      fix = async (kind, number) => fixed.push([kind, number, await fixedContent(history, running, kind, number)]),
+      steps = {
+        ...history.steps,
+        approve: async () => fix('version', await history.approve()),
+        issue: async () => fix('report', await history.issue()),
+      };
+    if (random.in(0.5)) await steps.approve();
+    await history.replaceProject();
+    for (let period = 0; period < PERIODS; period++) {
+      await history.wait();
+      for (const name of history.shuffled([...Object.keys(steps), 'revise', 'measure', 'update'])) {
+        await steps[name]();
+        const date = history.dayFrom(),
+          step = `${name} on ${history.today}, and the plan of ${date}`;
+        assert.deepEqual(
+          {
+            step,
+            now: figuresOf(await readRegister(running)),
+            then: figuresOf(await readRegister(running, `date=${date}`)),
+          },
+          { step, now: model.live(history.today), then: model.at(date) },
+        );
       }
-      await assertVerified(history);
+      await assertCurrentOutputs(history);
+    }
+    await assertVerified(history);
 
-      const { ready } = await history.day.calendar.applyTo(() => emptyServer(t));
-      assert.equal((await open(ready, await save(running.ready, running.code))).outcome, 'added');
-      const moved = await workshopAt(ready, running.code);
-      assert.deepEqual(await readRegister(moved), await readRegister(running));
-      for (const workshop of [running, moved])
-        for (const [kind, number, content] of fixed)
-          assert.deepEqual(await fixedContent(history, workshop, kind, number), content);
-    },
-  );
+    const { ready } = await history.day.calendar.applyTo(() => emptyServer(t));
+    assert.equal((await open(ready, await save(running.ready, running.code))).outcome, 'added');
+    const moved = await workshopAt(ready, running.code);
+    assert.deepEqual(await readRegister(moved), await readRegister(running));
+    for (const workshop of [running, moved])
+      for (const [kind, number, content] of fixed)
+        assert.deepEqual(await fixedContent(history, workshop, kind, number), content);
+  });

@@ -7,7 +7,6 @@ import { isDeepStrictEqual } from 'node:util';
 
 import { itemsInOrder, tallyOf } from '../../web/shared/store.js';
 import { Server } from '../support/server.mjs';
-import { isShort } from '../support/long_cases.mjs';
 import { until } from '../support/until.mjs';
 import { isUsual, movesOf } from './rounds/moves.mjs';
 import { documentRules, moveRules, screenRules, screensOf } from './rounds/rules.mjs';
@@ -15,7 +14,7 @@ import { SCENARIOS } from './rounds/scenarios.mjs';
 import { consoleOf, openSession } from './rounds/session.mjs';
 
 const { SAWT_DEPTH, SAWT_FULL } = process.env;
-const DEPTH = Number(SAWT_DEPTH ?? (SAWT_FULL === '1' ? Infinity : isShort ? 5 : 7));
+const DEPTH = Number(SAWT_DEPTH ?? (SAWT_FULL === '1' ? Infinity : 7));
 
 /** A server admits only so many new workshops from one address in a minute. */
 const WORKSHOPS_PER_SERVER = 48;

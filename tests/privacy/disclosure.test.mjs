@@ -125,7 +125,7 @@ const FILE_PROBE = {
 
 describe(`with SAWT_SEED=${seed}, two workshops look the same although they differ in`, { concurrency: true }, () => {
   for (const [index, { secrets, audiences, parts, has_cards = false, shares_template, saves_file }] of CASES.entries())
-    test(secrets.join(', '), { long: index > 1 }, async (t) => {
+    test(secrets.join(', '), { long: index > 0 }, async (t) => {
       const random = chances(seed * 100 + index),
         worlds = servers.map(({ port }, at) => new World(at, port, structuredClone(workshops[index]))),
         twins = new Twins(worlds, audiences, random.in(0.5));

@@ -1,12 +1,12 @@
 // Subtracting one public view from another, or the rows of a download from its totals, isolates no protected ballot.
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 
 import { chances } from '../kill/chance.mjs';
 import { changesOf, record } from '../plan/register.mjs';
 import { openWorkshop, sum, tableOf } from '../plan/vote_log.mjs';
 import { poll } from '../support/agenda.mjs';
+import { test } from '../support/long_cases.mjs';
 import { connect } from '../support/client.mjs';
 import { readJson } from '../support/http.mjs';
 import { assertRecountAgrees, pileOf } from '../support/piles.mjs';
@@ -17,7 +17,7 @@ const GROUP_LIMIT = 5;
 
 /** Each seed has a server of its own, and mostly waits for it. */
 const forEachSeed = (name, run) =>
-  test(name, { concurrency: true }, (t) =>
+  test(name, { concurrency: true, long: true }, (t) =>
     Promise.all([0, 1, 2].map((at) => t.test(`seed ${seed * 100 + at}`, (one) => run(one, chances(seed * 100 + at))))),
   );
 
