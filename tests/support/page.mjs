@@ -14,7 +14,8 @@ const hasCurrentTallies = ({ items, tallies }) =>
 export class Page {
   static async open(workshop, hello) {
     const page = Object.assign(new Page(), { hello, state: empty, connection: await Connection.open(workshop) });
-    page.connection.onMessage = (message) => (page.state = reduce(page.state, message));
+    page.connection.onMessage = (message) =>
+      (page.state = reduce(message.type === 'welcome' ? empty : page.state, message));
     await page.reload();
     return page;
   }
@@ -24,7 +25,7 @@ export class Page {
     this.connection.send({ type: 'hello', lang: 'en', ...this.hello });
     const welcome = await this.connection.next(({ type }) => type === 'welcome');
     if (welcome.you?.token) this.hello = { ...this.hello, token: welcome.you.token };
-    return (this.state = reduce(empty, welcome));
+    return this.state; // which also has any message that came with the welcome
   }
 
   /** The state of a page that is opened now, once the server has finished counting. */
