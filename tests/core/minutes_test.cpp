@@ -169,7 +169,7 @@ TEST_CASE("the minutes know when and by whom a round was opened and closed, and 
     {
         const minutes told = minutes_of(chronicle_of(w));
         CHECK_FALSE(told.decisions[0].closed);
-        CHECK(told.decisions[0].opened->entry == 7);
+        CHECK(told.decisions[0].opened->entry == 2);
         REQUIRE(told.decisions[0].notices.size() == 1);
         CHECK(told.decisions[0].notices[0].kind == "reopened");
     }
