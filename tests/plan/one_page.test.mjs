@@ -93,11 +93,13 @@ test('the page says that a vote is open, and states its notices and its other ro
 });
 
 test('a workshop with no vote or with several gets the full report', async (t) => {
-  const day = await open(t, [priorities(), poll('second')]),
+  const day = await open(t, [priorities()]),
     // Each download prints the minute in which it was made.
     withoutTimes = async (route) => String(await day.file(route)).replace(/\d+:\d\d/g, ''),
     assertFullReport = async () =>
       assert.equal(await withoutTimes('report.html?layout=page'), await withoutTimes('report.html'));
+  // A welcome can arrive before its join is stored. This command's receipt shows that the log has stopped growing.
+  await day.act('add', { what: poll('second') });
   await assertFullReport();
   await day.hold('priorities', CLEAR);
   await day.hold('second', times(5, { choice: 'a' }));
