@@ -48,6 +48,18 @@ inEachEngine('Vote again', (place) => {
     await desk.presses('round');
     await desk.seesTextIn('[data-dialog="round"]', 'Ballots cast: 2');
     await desk.click('[data-act="again-options"]');
+    await desk.page.raw.locator('[data-field="new-options"]').fill('مدرسة\nمدرسة');
+    await desk.click('[data-dialog="round"] [data-act="round-sure"]');
+    await desk.sees('an English error that begins with Arabic text runs from left to right', () => {
+      const text = document.querySelector('[data-dialog="round"] [role="alert"]:not(:empty)')?.firstChild;
+      function leftOf(at) {
+        const range = new Range();
+        range.setStart(text, at);
+        range.setEnd(text, at + 1);
+        return range.getBoundingClientRect().left;
+      }
+      return !!text && leftOf(text.data.indexOf('مدرسة')) < leftOf(text.data.indexOf('is on the list twice'));
+    });
     await desk.page.raw.locator('[data-field="new-options"]').fill([...NAMES, '٤- Insurance'].join('\n'));
     await desk.page.press('Escape');
     await desk.presses('round');

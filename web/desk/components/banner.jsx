@@ -6,7 +6,7 @@ import { Buttons } from './button.jsx';
  */
 export const Banner = ({ text, list = [], children, ...rest }) => (
   <div class="banner row" {...rest}>
-    <p dir="auto">{text}</p>
+    <p class="message">{text}</p>
     <div class="row">
       {children}
       <Buttons list={list} />

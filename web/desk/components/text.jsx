@@ -61,7 +61,7 @@ export const Progress = ({ label, share = 1 }) => (
 
 /** Takes no space while it is empty. @param {{children: Children}} props */
 export const ErrorText = ({ children }) => (
-  <p class="wrong" role="alert" dir="auto">
+  <p class="wrong message" role="alert">
     {children || null}
   </p>
 );

@@ -72,11 +72,7 @@ function PreviewItem({ item, is_first, is_reversed, correct }) {
           run={() => correct('starts', key, false)}
         />
       )}
-      {notes.length > 0 && (
-        <p class="soft small" dir="auto">
-          {notes.map(shown).join(changes ? ' · ' : ' ')}
-        </p>
-      )}
+      {notes.length > 0 && <p class="soft small message">{notes.map(shown).join(changes ? ' · ' : ' ')}</p>}
       {options.length > 0 && (
         <ul>
           {options.map((option, at) => (

@@ -139,7 +139,7 @@ function DraftNotice({ draft }) {
   if (conflicts) return <Conflicts conflicts={conflicts} onAnswer={(winner) => editor.resolve(id, winner)} />;
   return (
     <div class="draft-notice" data-part="draft">
-      <p dir="auto">
+      <p class="message">
         <b>{t('badge_draft')}</b> · {mistake ? wrongWords(i18n, draft.method, mistake) : refusal}
       </p>
       {!mistake && (

@@ -43,7 +43,7 @@ export function Notices() {
   const render = (notice, { tone, text, until, offer } = notice) => (
     <div key={text()} class={`notice notice-${tone}`}>
       <Icon name={tone === 'refused' ? 'warn' : 'check'} />
-      <p dir="auto">{text()}</p>
+      <p class="message">{text()}</p>
       {offer && <Button act={offer.act} label={t(offer.label)} run={() => [notices.dismiss(notice), offer.run()]} />}
       {offer && (
         <span class="soft num" aria-hidden="true">
