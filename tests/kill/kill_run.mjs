@@ -36,6 +36,7 @@ const done = {
   repeats: 0,
   entries: 0,
   audits: 0,
+  annulled: 0,
 };
 let workshop = null; // the one that is going on
 
@@ -70,6 +71,7 @@ function sums() {
     repeats: done.repeats + [...ledger.asked.values()].reduce((sum, { answers }) => sum + Math.max(0, answers - 1), 0),
     entries: done.entries + auditor.entries,
     audits: done.audits + audits,
+    annulled: done.annulled + auditor.annulled.size,
   };
 }
 
@@ -93,10 +95,22 @@ async function lifeThatEnds(way) {
 }
 
 function report(lost) {
-  const { kills: many, workshops, voting, starting, stopping, asked, receipts, repeats, entries, audits } = sums();
+  const {
+    kills: many,
+    workshops,
+    voting,
+    starting,
+    stopping,
+    asked,
+    receipts,
+    repeats,
+    entries,
+    audits,
+    annulled,
+  } = sums();
   console.log(
     `${many} kills (${voting} while voting, ${starting} while starting, ${stopping} while stopping) in ${workshops} workshops, seed ${seed}: ` +
-      `${asked} asked, ${receipts} receipts, ${repeats} given again, ${entries} entries, ${audits} audits; ${lost}`,
+      `${asked} asked, ${receipts} receipts, ${repeats} given again, ${annulled} uses of Vote again, ${entries} entries, ${audits} audits; ${lost}`,
   );
 }
 

@@ -91,6 +91,8 @@ export class Auditor {
   #open = new Map(); // item -> round
   #counted = new Map(); // item/round -> voter -> entry number: the last ballot cast while it was open
   #voters = new Map(); // pseudonym -> who
+  /** @type {Map<string, object>} by item/round, the entry with which Vote again annulled it */
+  annulled = new Map();
 
   get entries() {
     return this.#entries.length;
@@ -142,7 +144,7 @@ export class Auditor {
   #forget() {
     this.#text = '';
     this.#entries = [];
-    for (const map of [this.#byId, this.#open, this.#counted, this.#voters]) map.clear();
+    for (const map of [this.#byId, this.#open, this.#counted, this.#voters, this.annulled]) map.clear();
   }
 
   #read(line, ledger, wrong) {
@@ -162,7 +164,11 @@ export class Auditor {
       else this.#byId.set(id, kept);
       if (!ledger.asked.has(id)) wrong.push(`entry ${number} has an id that nobody sent`);
     }
-    if (type === 'open') this.#open.set(item, round);
+    if (type === 'open' && !this.annulled.has(`${item}/${round}`)) this.#open.set(item, round);
+    if (type === 'void' && this.#open.get(item) === round) {
+      this.annulled.set(`${item}/${round}`, entry);
+      this.#open.delete(item);
+    }
     if (type === 'close') this.#open.delete(item);
     if (type === 'ballot') this.#take(kept, ledger, wrong);
   }

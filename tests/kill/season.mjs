@@ -129,4 +129,9 @@ export function compareTallies(auditor, { items }) {
     if (round?.ballots !== ballots || differs)
       fail(`${key} has ${ballots} ballots ${JSON.stringify(scores)}; the program says ${JSON.stringify(round)}`);
   }
+  const roundsOf = (item) => items.find(({ id }) => id === item)?.rounds;
+  for (const [key, { item, round, then, what }] of auditor.annulled) {
+    const successor = then === 'repeat' ? roundsOf(item)[round] : roundsOf(what.id);
+    if (!roundsOf(item)[round - 1].void || !successor) fail(`Vote again (${then}) on ${key} did not take effect whole`);
+  }
 }

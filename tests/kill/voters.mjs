@@ -24,6 +24,9 @@ function connect(ready, { open, message, closed }) {
   };
 }
 
+/** The sample's vote that this one is, or replaces. */
+const originalOf = (item) => sampleAgenda.items.find(({ id }) => item.startsWith(id));
+
 /** What a voter and a facilitator have in common: one life of the program after another, and questions that stay open until answered. */
 class Person {
   constructor(name, ledger, chance) {
@@ -76,7 +79,7 @@ export class Voter extends Person {
       type: 'hello',
       role: 'voter',
       lang: 'en',
-      also: sampleAgenda.items.map(({ id }) => id),
+      also: [...new Set([...sampleAgenda.items.map(({ id }) => id), ...this.items.keys()])],
       ...(this.token ? { token: this.token } : { group: this.chance.of(sampleAgenda.groups).id }),
     };
   }
@@ -141,7 +144,7 @@ export class Voter extends Person {
   #ballot(item) {
     const options = ['a', 'b', 'c', 'd'];
     if (this.chance.in(0.05)) return {};
-    if (item === 'one') return { choice: this.chance.of(options) };
+    if (originalOf(item).method === 'plurality') return { choice: this.chance.of(options) };
     const first = 1 + this.chance.below(3);
     return { points: { [options[this.chance.below(2)]]: first, [options[2 + this.chance.below(2)]]: 5 - first } };
   }
@@ -232,7 +235,7 @@ export class PostingVoter extends Voter {
   }
 }
 
-/** Opens both items, and now and then closes one and begins a new round of it. */
+/** Opens both votes. Now and then it ends one, and reopens it, adds a round or uses Vote again. */
 export class Facilitator extends Person {
   items = new Map();
   acts = 0;
@@ -258,17 +261,27 @@ export class Facilitator extends Person {
   }
 
   next() {
-    const waiting = [...this.items.values()].find(({ status }) => status !== 'open');
+    const votes = [...this.items.values()].filter(({ replaced_by }) => !replaced_by),
+      waiting = votes.find(({ status }) => status !== 'open');
     if (waiting) return this.act(waiting.status === 'closed' && this.chance.in(0.7) ? 'round' : 'open', waiting.id);
-    this.timer = setTimeout(
-      () => this.here && !this.quiet && this.act('close', this.chance.of([...this.items.keys()])),
-      this.chance.between(300, 3000),
-    );
+    // Most servers are killed within 300 ms, so some commands must come sooner.
+    const delay_ms = this.chance.in(0.2) ? this.chance.below(30) : this.chance.between(300, 3000);
+    this.timer = setTimeout(() => this.here && !this.quiet && this.#end(this.chance.of(votes)), delay_ms);
   }
 
-  act(what, item) {
-    const id = this.chance.id(this.name);
-    this.again(this.ledger.ask({ id, by: this.name, item, message: { type: 'act', id, do: what, item } })); // "open" and "close" mean the current round
+  #end({ id: item, round }) {
+    if (this.chance.in(0.5)) return this.act('close', item);
+    const original = originalOf(item),
+      again = this.chance.in(0.5)
+        ? { then: 'repeat' }
+        : { then: 'replace', what: { ...original, id: `${original.id}-${this.items.size}` } };
+    this.act('void', item, { round, text: 'Sample reason', ...again });
+  }
+
+  act(what, item, fields) {
+    const id = this.chance.id(this.name),
+      message = { type: 'act', id, do: what, item, ...fields }; // "open" and "close" mean the latest round
+    this.again(this.ledger.ask({ id, by: this.name, item, message }));
   }
 
   again(asked) {

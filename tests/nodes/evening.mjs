@@ -30,7 +30,8 @@ const roaming = (Kind) =>
 
 /** A ballot that was refused as late at one node may still be on its way at another: so a round that is closed stays so. */
 class Desk extends roaming(Facilitator) {
-  act = (what, item) => super.act(what === 'open' && this.items.get(item).status === 'closed' ? 'round' : what, item);
+  act = (what, item, fields) =>
+    super.act(what === 'open' && this.items.get(item).status === 'closed' ? 'round' : what, item, fields);
 }
 
 const sha256 = (...parts) => parts.reduce((hash, part) => hash.update(part), createHash('sha256')).digest();

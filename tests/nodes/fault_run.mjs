@@ -162,6 +162,7 @@ const kinds = Object.keys(faults),
   chance = chances(seed),
   eveningLength = 2 * kinds.length; // then another one begins, so that logs stay short enough to be read after each fault
 let receipts = 0,
+  annulled = 0,
   signed = 0;
 for (let done = 0; done < many;) {
   const evening = await Evening.begin(chance, voters);
@@ -183,6 +184,7 @@ for (let done = 0; done < many;) {
   }
   await evening.end();
   receipts += evening.ledger.receipts;
+  annulled += evening.auditor.annulled.size;
   signed += evening.signed.size;
 }
 await Promise.all(
@@ -192,6 +194,6 @@ await Promise.all(
   }),
 );
 console.log(
-  `${many} faults, ${receipts} receipts, lost 0; ${signed} checkpoints, all of the log; ${Object.keys(controls).length} controls were caught`,
+  `${many} faults, ${receipts} receipts, ${annulled} uses of Vote again, lost 0; ${signed} checkpoints, all of the log; ${Object.keys(controls).length} controls were caught`,
 );
 process.exit(0);
