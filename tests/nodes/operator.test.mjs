@@ -19,6 +19,7 @@ import { assertTiedDay } from '../releases/features_0_4.mjs';
 import { assertMeeting } from '../releases/features_0_5.mjs';
 import { assertStrategy } from '../releases/features_0_6.mjs';
 import { assertPlanning } from '../releases/features_0_7.mjs';
+import { assertRounds } from '../releases/features_0_8.mjs';
 import { writeAgenda } from '../support/agenda.mjs';
 import { get } from '../support/http.mjs';
 import { need } from '../support/packages.mjs';
@@ -165,7 +166,7 @@ describe('an operator', () => {
         { address } = await database(),
         kept = (ending) => readFileSync(inTree(`tests/nodes/earlier/${name.replace('.sql.gz', ending)}`)),
         entries = String(gunzipSync(kept('.sql.jsonl.gz'))),
-        { checkCodes, logKey, keys, features, tiedDay, meeting, strategy, planning } = JSON.parse(
+        { checkCodes, logKey, keys, features, tiedDay, meeting, strategy, planning, changedRounds } = JSON.parse(
           gunzipSync(kept('.sql.json.gz')),
         );
       chmodSync(path, 0o755);
@@ -181,6 +182,7 @@ describe('an operator', () => {
       if (meeting) await assertMeeting(node.ready, meeting);
       if (strategy) await assertStrategy(node.ready, strategy);
       if (planning) await assertPlanning(node.ready, planning);
+      if (changedRounds) await assertRounds(node.ready, changedRounds);
 
       const desk = await deskAt(t, node);
       for (const item of ['open', 'open-secret']) {

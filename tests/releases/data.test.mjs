@@ -18,6 +18,7 @@ import { assertTiedDay } from './features_0_4.mjs';
 import { assertMeeting, meetingContent } from './features_0_5.mjs';
 import { assertStrategy } from './features_0_6.mjs';
 import { assertPlanning, PLANNING_WORKSHOPS } from './features_0_7.mjs';
+import { assertRounds } from './features_0_8.mjs';
 import { isIntermediate, releases } from './recorded.mjs';
 
 function unpacked(archive) {
@@ -37,13 +38,15 @@ for (const { version, archive, expected } of releases)
       (expected.tied_day ? 1 : 0) +
       (expected.meeting ? 2 : 0) +
       (expected.strategy ? 2 : 0) +
-      (expected.planning ? PLANNING_WORKSHOPS.length : 0);
+      (expected.planning ? PLANNING_WORKSHOPS.length : 0) +
+      (expected.changed_rounds ? 1 : 0);
     assert.equal(server.ready.workshops.length, 1 + others);
     if (expected.features) await assertFeatures(server.ready, expected.features);
     if (expected.tied_day) await assertTiedDay(server.ready, expected.tied_day);
     if (expected.meeting) await assertMeeting(server.ready, expected.meeting);
     if (expected.strategy) await assertStrategy(server.ready, expected.strategy);
     if (expected.planning) await assertPlanning(server.ready, expected.planning);
+    if (expected.changed_rounds) await assertRounds(server.ready, expected.changed_rounds);
     if (expected.online_url)
       assert.equal((await (await admin(server.ready, 'online')).json()).unconfirmed_url, expected.online_url);
     assert.equal(await server.get('checkpoint'), expected.checkpoint);
@@ -113,6 +116,10 @@ for (const { version, archive, expected } of releases.filter((one) => one.expect
     if (expected.planning) {
       for (const name of PLANNING_WORKSHOPS) assert.equal((await opened(first, name)).outcome, 'added');
       await assertPlanning(first.ready, expected.planning, { imported: true });
+    }
+    if (expected.changed_rounds) {
+      assert.equal((await opened(first, 'rounds')).outcome, 'added');
+      await assertRounds(first.ready, expected.changed_rounds);
     }
 
     assert.equal((await opened(second, 'encrypted', { passphrase: expected.passphrase })).outcome, 'added');

@@ -173,7 +173,7 @@ async function runPaperMeeting(ready) {
   return workshop;
 }
 
-const pick = (object, names) => Object.fromEntries(names.split(' ').map((name) => [name, object?.[name]]));
+export const pick = (object, names) => Object.fromEntries(names.split(' ').map((name) => [name, object?.[name]]));
 
 /** The first round of each vote, without wording that a later release may improve. */
 async function roomContent(workshop) {
@@ -230,8 +230,11 @@ export const assertContains = (actual, expected) => assert.deepEqual(withoutAddi
 /** The members of a recording that are workshops, and the names of their files. */
 export const PLANNING_WORKSHOPS = ['plan', 'review', 'paper'];
 
-/** Runs the three workshops, and returns what `assertPlanning` needs. @param {Ready} ready */
-export async function recordPlanning(ready) {
+/**
+ * Runs the three workshops, and returns what `assertPlanning` needs.
+ * @param {Ready} ready @param {(plan: Workshop) => Promise<void>} [addLaterData] of a later release
+ */
+export async function recordPlanning(ready, addLaterData) {
   const { workshop: plan, assistant_keys } = await runPlanningDay(ready),
     kept = ({ code, keys }) => ({ code, keys }),
     workshops = {
@@ -240,6 +243,7 @@ export async function recordPlanning(ready) {
       paper: kept(await runPaperMeeting(ready)),
     };
   await approveReviewedPlan(plan);
+  await addLaterData?.(plan);
   return { ...workshops, assistant_keys, content: await contentOf(ready, workshops) };
 }
 

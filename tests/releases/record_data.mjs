@@ -15,6 +15,7 @@ import { recordTiedDay } from './features_0_4.mjs';
 import { recordMeeting } from './features_0_5.mjs';
 import { recordStrategy } from './features_0_6.mjs';
 import { PLANNING_WORKSHOPS, recordPlanning } from './features_0_7.mjs';
+import { addRegisterEntries, recordRounds } from './features_0_8.mjs';
 
 const beside = (ending) => fileURLToPath(new URL(`data/${process.argv[2]}${ending}`, import.meta.url));
 const pick = (index) => 'aabac'[index % 5];
@@ -62,7 +63,8 @@ const expected = {
   tied_day: await recordTiedDay(server.ready),
   meeting: await recordMeeting(server.ready),
   strategy: await recordStrategy(server.ready),
-  planning: await recordPlanning(server.ready),
+  planning: await recordPlanning(server.ready, addRegisterEntries),
+  changed_rounds: await recordRounds(server.ready),
   passphrase: 'عبارة تجريبية',
   online_url: 'https://vote.example.org',
 };
@@ -77,6 +79,7 @@ writeFileSync(join(path, 'strategy.sawt'), await save(server.ready, expected.str
 writeFileSync(join(path, 'assembly.sawt'), await save(server.ready, expected.strategy.assembly.code));
 for (const name of PLANNING_WORKSHOPS)
   writeFileSync(join(path, `${name}.sawt`), await save(server.ready, expected.planning[name].code));
+writeFileSync(join(path, 'rounds.sawt'), await save(server.ready, expected.changed_rounds.code));
 await server.end('SIGTERM');
 writeFileSync(beside('.json.gz'), gzipSync(`${JSON.stringify(expected, null, 2)}\n`));
 const members = ['data', ...readdirSync(path).filter((name) => name.endsWith('.sawt'))];

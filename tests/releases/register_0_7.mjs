@@ -60,7 +60,7 @@ const REVISIONS = [
 ].flat();
 
 /** @returns {Promise<number>} the command's entry */
-async function send(workshop, set) {
+export async function send(workshop, set) {
   const base = Number((await (await call(workshop, 'checkpoint')).text()).split('\n')[1]),
     answer = await (await call(workshop, 'register', { base, set })).json();
   assert.equal(answer.type, 'receipt', JSON.stringify([answer, set]));
