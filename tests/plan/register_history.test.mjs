@@ -128,6 +128,14 @@ async function fixedContent(history, workshop, kind, number) {
     word = await wordOf(workshop, `${kind === 'version' ? 'strategy' : 'progress'}.docx?${query}`);
   assert.deepEqual({ query, ...figuresOf(register, kind === 'version') }, { query, ...expected });
   assertPrinted(history, word, expected, kind === 'report');
+  if (kind === 'report') assertReplacedReadings(history, word, number);
+  const surplus = Number(totals.funding.surplus ?? 0).toLocaleString('en');
+  if (kind === 'report' && surplus !== '0')
+    assert.match(
+      word,
+      new RegExp(`Still needed: .* Surplus: \\D*${surplus}\\b`),
+      'a reader can recompute what is needed',
+    );
   assert.ok(word.includes(register[`${kind}s`][number - 1].check), 'the check code');
   for (const project of projectsOf(register)) {
     assert.ok(!history.hidden_texts.has(project.lead['']));

@@ -148,6 +148,10 @@ std::string funding_gap_text(const voice& in, const strategy_plan& plan) {
     std::vector<std::string> sentences{in(words::funding_summary, money_text(in, total.committed, plan.money),
         still_needed_text(in, total.needed, plan.money))};
     note_spending(in, plan, sentences);
+    if (total.surplus > 0)
+        sentences.insert(sentences.end(),
+            {in(words::funding_surplus_total, money_text(in, total.surplus, plan.money)),
+                std::string(in(words::funding_surplus_is))});
     if (total.requested > 0) sentences.push_back(unrequested_sentence(in, plan));
     note_dropped_funding(in, plan, sentences);
     return joined_nonempty(std::move(sentences), " ");
