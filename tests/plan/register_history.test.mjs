@@ -96,6 +96,24 @@ function assertPrinted(
   for (const text of history.hidden_texts) assert.ok(!word.includes(text), text);
 }
 
+/** A report's first page never gives a replaced reading without the one that the report uses. @param {RandomHistory} history */
+function assertReplacedReadings({ model, objectives }, word, number) {
+  const lines =
+    word
+      .match(/Needs attention[^#]*changed or removed\n([^#]*)/)?.[1]
+      .trim()
+      .split('\n') ?? [];
+  for (const line of lines) {
+    const [, name, day, before, now] =
+        line.match(/of (\S+) .*\((.+)\) · Before: (\S+) · Now: (\S+)$/) ?? assert.fail(line),
+      subject = objectives.find((id) => id.endsWith(`/${name}`)),
+      values = model
+        .readingsFor(subject, new Date(`${day} UTC`).toISOString().slice(0, 10), model.reports[number - 1].entry)
+        .map((value) => (value ? String(Number(value)) : '–'));
+    assert.deepEqual([line, values.slice(0, -1).includes(before), now], [line, true, values.at(-1)]);
+  }
+}
+
 /** @param {RandomHistory} history */
 async function assertCurrentOutputs(history) {
   const { running, model, today, day } = history,

@@ -98,6 +98,12 @@ export class RegisterModel {
     return latestOf(readings, (key) => key.startsWith(month))?.key ?? month;
   }
 
+  /** Every value that was typed for that day, oldest first. @param {string} subject @param {string} day @param {number} entry */
+  readingsFor = (subject, day, entry) =>
+    this.changes
+      .filter((one) => one.subject === subject && one.field === 'reading' && one.key === day && one.entry <= entry)
+      .map(({ value }) => value);
+
   /** @param {{day: string, entry: number, has_progress: boolean, is_live?: boolean}} query */
   #figures({ day, entry, has_progress, is_live }) {
     const version = this.versions.findLast((one) => isValid(one, entry) && one.date <= day),

@@ -227,7 +227,7 @@ test('a report lists a reading that was removed on a later day, but not a slip',
   const report = await plan.report('&report=1'),
     listed = /Readings that were changed or removed[^#]*Firms[^#]*\| 22 \/ 31 December 2025 \| – \|/;
   assert.match(report, listed);
-  assert.match(report, /Needs attention[^#]*changed or removed\s+Firms: 22 \(31 December 2025\)/);
+  assert.match(report, /Needs attention[^#]*changed or removed\s+Firms \(31 December 2025\) · Before: 22 · Now: –/);
   assert.doesNotMatch(await plan.report(), listed, 'only one report lists it');
   await record(plan.running, { withdraw: { report: 1 }, reason: 'Clerical error' });
   assert.match(await plan.report(), listed);

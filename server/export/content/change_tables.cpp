@@ -262,9 +262,12 @@ std::vector<std::string> change_points(const voice& in, const strategy_plan& pla
     add(in(words::changes_since_approval), plan.version ? plan.revisions : plan.changes_since_withdrawn, "");
     std::vector<std::string> readings{std::string(in(words::changes_to_readings))};
     for (const plan_difference& one : plan.period->replaced_readings) {
-        const strategy_cell before = changed_figure(in, one.before, one, plan.money);
-        readings.push_back(in(
-            words::pair, isolated(quoted_wording(in, one.indicator_name)), before.text + " (" + before.beneath + ")"));
+        const strategy_cell before = changed_figure(in, one.before, one, plan.money),
+                            after = changed_figure(in, one.after, one, plan.money);
+        readings.push_back(joined({isolated(quoted_wording(in, one.indicator_name)) + " (" + before.beneath + ")",
+                                      in(words::pair, in(words::change_before), before.text),
+                                      in(words::pair, in(words::change_now), after.text)},
+            " · "));
     }
     if (readings.size() > 1) points.push_back(joined(readings, "\n"));
     return points;
