@@ -91,7 +91,8 @@ function readPage() {
     ids: rows.map(({ dataset }) => dataset.option ?? dataset.repeated),
     whole: rows.filter(isWhole).map(({ dataset }) => dataset.option),
     ticks: document.querySelectorAll('.chart .tick').length,
-    has_caption: !!document.querySelector('.chart .leading'),
+    captions: document.querySelectorAll('.chart .leading').length,
+    has_line: !!document.querySelector('.chart .divider'),
     count: Number(/\d+$/.exec(document.querySelector('#scene .page')?.textContent) ?? 1),
   };
 }
@@ -235,9 +236,10 @@ inEachEngine(
               name = `${status} at ${size}`;
             assert.deepEqual(pages.flatMap(({ whole }) => whole).sort(), all.toSorted(), name);
             if (count !== 8) assert.equal(pages.length > 1, count === 25, name);
-            for (const { ids, ticks, has_caption } of pages) {
+            for (const { ids, ticks, captions, has_line } of pages) {
               const is_live_list = status === 'open' && pages.length > 1;
-              assert.deepEqual([has_caption, ticks], [is_live_list, status === 'closed' ? 2 : 0], name);
+              assert.deepEqual([captions, ticks], [is_live_list ? 2 : 0, status === 'closed' ? 2 : 0], name);
+              assert.equal(has_line, status === 'closed', `${name}: a line always marks what is adopted`);
               if (is_live_list || status === 'closed') assert.deepEqual(ids.slice(0, 2), leaders, name);
             }
           }

@@ -1,7 +1,7 @@
 // Keeps the adopted or leading options in view on every page of a long list. Pure.
 
 import { pageStarts } from '../fit.js';
-import { DIVIDER_HEIGHT, heightOf, linesWithin } from './row_layout.js';
+import { heightOf, linesWithin } from './row_layout.js';
 
 /** @typedef {import('./rows.jsx').Row} Row */
 /** @typedef {{height: number, size: number, lineCount: (row: Row) => number}} Space `lineCount`: of a row's whole label */
@@ -67,7 +67,7 @@ export function finalPages(rows, leaders, { height, size, lineCount }) {
  * @param {Row[]} rows @param {string[]} leaders the best first @param {Space} space @returns {Row[][] | null} null if the leaders leave no room
  */
 export function livePages(rows, leaders, { height, size, lineCount }) {
-  const reserved = CAPTION_HEIGHT + LIVE_LEADERS_MAX * heightOf(1, size) + DIVIDER_HEIGHT,
+  const reserved = 2 * CAPTION_HEIGHT + LIVE_LEADERS_MAX * heightOf(1, size),
     heights = rows.map((row) => heightOf(lineCount(row), size)),
     repeats = leaders
       .flatMap((id) => rows.filter((row) => row.id === id))

@@ -146,11 +146,20 @@ export function Rows({ rows, box, final, fit, behind, children }) {
     caption = !final && rows[0].repeated ? CAPTION_HEIGHT : 0,
     changes = rows.map(({ outcome }, at) => at > 0 && outcome !== rows[at - 1].outcome),
     is_grouped = changes.filter(Boolean).length < new Set(rows.map(({ outcome }) => outcome)).size,
-    isDivided = (/** @type {number} */ at) =>
-      final ? is_grouped && changes[at] : !!rows[at - 1]?.repeated && !rows[at].repeated,
     lines = rows.map(({ label, repeated }) => linesOf(label.text, { ...fit, ...repeated }, measure)),
-    shapes = lines.map(({ length }, at) => ({ lines: length, divided: isDivided(at) })),
-    places = placeRows(shapes, size, box.height - caption).map((place) => ({ ...place, y: place.y + caption }));
+    shapes = lines.map(({ length }, at) => ({ lines: length, divided: final && is_grouped && changes[at] })),
+    places = placeRows(shapes, size, box.height - 2 * caption).map((place, at) => ({
+      ...place,
+      y: place.y + (rows[at].repeated ? caption : 2 * caption),
+    }));
+  // Headings part the live leaders from the list, because a line would read as the limit of what is adopted.
+  const captions =
+    caption > 0
+      ? [
+          { name: 'leading', at: 0 },
+          { name: 'all_options', at: rows.findIndex(({ repeated }) => !repeated) },
+        ]
+      : [];
   const x = (fit.indent + AXIS_GAP) * size + fit.label_width,
     top = places[0].y - places[0].height / 2,
     track = { x, width: box.width - x, size, top, bottom: box.height + caption - top },
@@ -168,9 +177,16 @@ export function Rows({ rows, box, final, fit, behind, children }) {
   return (
     <g class="rows">
       <g transform={`translate(${x} 0)`}>{behind?.(track, slots)}</g>
-      {caption > 0 && (
-        <Text class="leading soft" lines={[i18n.t('leading')]} y={top - caption / 2} size={28} weight={WEIGHT.bold} />
-      )}
+      {captions.map(({ name, at }) => (
+        <Text
+          key={name}
+          class="leading soft"
+          lines={[i18n.t(name)]}
+          y={places[at].y - (places[at].height + caption) / 2}
+          size={28}
+          weight={WEIGHT.bold}
+        />
+      ))}
       <g>
         {places.map(({ y, height }, at) => {
           const line = y - (height + DIVIDER_HEIGHT) / 2;

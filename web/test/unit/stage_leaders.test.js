@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { CAPTION_HEIGHT, finalPages, leadersOf, livePages } from '../../stage/charts/leaders.js';
-import { DIVIDER_HEIGHT, heightOf } from '../../stage/charts/row_layout.js';
+import { heightOf } from '../../stage/charts/row_layout.js';
 
 const idsOf = (rows) => rows.map(({ id }) => id);
 const rowsOf = (count) => Array.from({ length: count }, (_, at) => ({ id: `o${at}`, lines: 1 + (at % 3) }));
@@ -56,7 +56,7 @@ test('the pages of an open vote fit below its leaders, and stay the same when th
   assert.deepEqual(own(['o20', 'o2', 'o9']), own([]));
   for (const page of livePages(rows, ['o20', 'o2', 'o9'], spaceOf(600))) {
     assert.deepEqual(idsOf(page.slice(0, 3)), ['o20', 'o2', 'o9']);
-    assert.ok(heightOfPage(page) + CAPTION_HEIGHT + DIVIDER_HEIGHT <= 600);
+    assert.ok(heightOfPage(page) + 2 * CAPTION_HEIGHT <= 600);
   }
 });
 
