@@ -44,7 +44,7 @@ inEachEngine('moving on', (place) => {
     await seesStatuses(desk, 'closed closed closed open');
   });
 
-  test('asks only while a vote is missing, and leads from tied priorities to Results', async (t) => {
+  test('asks only while a vote is missing, and offers to settle tied priorities before Results', async (t) => {
     const running = await server(
         t,
         agendaOf([poll('first', { ...LIVE, method: 'dots', role: 'priorities', params: { dots: 3, seats: 1 } })]),
@@ -61,7 +61,9 @@ inEachEngine('moving on', (place) => {
     other.cast('first', { points: { b: 3 } });
     await desk.seesTextIn('.acts-main', 'Everyone has voted');
     await pressesMain(desk, 'close');
-    await desk.seesTextIn('.acts-more > [data-act="carry"]', 'Settle the tie');
+    await desk.seesTextIn('.acts-main', 'Settle the tie');
+    await pressesMain(desk, 'carry');
+    await desk.presses('carry-pass');
     await pressesMain(desk, 'to-records');
     await desk.sees('Results is shown', () => document.body.dataset.mode === 'results');
     assert.deepEqual(errorsOf(desk.page), []);

@@ -2,7 +2,6 @@
 
 import { isAnnounced } from '../../shared/announced.js';
 import { isByTables } from '../../shared/projects.js';
-import { roleOf } from '../../shared/purpose.js';
 import { asksForReasons } from '../../shared/reasons.js';
 import { isCards } from '../../shared/stacks.js';
 import { itemsInOrder, openVotes } from '../../shared/store.js';
@@ -156,9 +155,7 @@ function createDay(state, passed) {
     const dependants = dependantsOf(state, item),
       outdated = dependants.find((other) => changesOf(state, other) && !passed.includes(updateKey(state, other)));
     if (outdated) return { do: 'update', item: outdated.id };
-    // Priorities that end the agenda may stay tied, so settling them is offered beside the main button.
-    const may_stay_tied = roleOf(item) === 'priorities' && item === items[items.length - 1],
-      is_needed = dependants.some(isWaitingForOptions) || (tiedIn(state, item).length > 0 && !may_stay_tied);
+    const is_needed = dependants.some(isWaitingForOptions) || tiedIn(state, item).length > 0;
     const offers = is_needed && isToCarry(state, item) && !passed.includes(outcomeKey(item));
     return offers ? { do: 'carry', item: item.id } : null;
   }

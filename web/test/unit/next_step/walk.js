@@ -6,7 +6,7 @@ import { createCommands } from '../../../desk/commands.js';
 import { ballotOf, changesIn, rowsOf } from '../../../desk/ideas/carry.js';
 import { groupsWithProjects } from '../../../desk/ideas/item_update.js';
 import { tiedIn } from '../../../desk/ideas/runoff.js';
-import { awaitsSource, changesOf } from '../../../desk/ideas/source_changes.js';
+import { awaitsSource, changesOf, dependantsOf } from '../../../desk/ideas/source_changes.js';
 import { others, primary, roundActs } from '../../../desk/present/actions.js';
 import { itemsBeforeQuickQuestion, updateKey } from '../../../desk/present/next_step.js';
 import { isWaitingForOptions } from '../../../desk/state/steps.js';
@@ -23,7 +23,7 @@ const IDEAS = ['lab', 'school', 'brand', 'store', 'fair', 'bank'];
 const vote = (id, method, more) => ({ id, kind: 'vote', title: id, method, ...more });
 const optionsOf = (ids) => ids.map((id) => ({ id, text: id }));
 
-/** The strategy day, with some of its parts varied or left out. */
+/** The strategy day, with some of its parts varied or left out. One in ten ends with the vote on priorities. */
 export function agendaOf(seed) {
   const { below, chance } = seeded(-seed - 2),
     slide = (id, more) => chance(50) && { id, kind: 'slide', title: id, ...more },
@@ -45,6 +45,10 @@ export function agendaOf(seed) {
   ].filter(Boolean);
   if (items.some(({ id }) => id === 'first') && chance(50))
     items.push(vote('helpers', 'approval', { carries: 'first', decides: false }));
+  if (seed % 10 === 9) {
+    const at = items.findIndex(({ id }) => id === 'priorities');
+    items.splice(at, Infinity, { ...items[at], role: 'priorities', decides: true });
+  }
   return { sawt: 1, title: 'Sample day', sample: true, languages: ['en'], settings: { group_limit: 1 }, items };
 }
 
@@ -127,6 +131,7 @@ export async function walk(server, seed, seen) {
   const random = seeded(seed),
     { below, chance, oneOf } = random,
     history = [],
+    offered = new Set(), // the votes whose form for ties and next ballots has been open
     desk = createDesk(server, random, history),
     { commands } = desk;
   const current = () => currentItem(desk.state, desk.ui);
@@ -136,6 +141,7 @@ export async function walk(server, seed, seen) {
     history.push(`${name} at ${current()?.id}`);
     await run();
     await desk.settled();
+    offered.add(desk.ui.carry?.item);
   }
 
   async function peopleVote(item) {
@@ -271,6 +277,14 @@ export async function walk(server, seed, seen) {
       [],
       'the day ended with an open vote',
     );
+    const last = current();
+    if (
+      last?.kind === 'vote' &&
+      !last.runoff_of &&
+      tiedIn(desk.state, last).length > 0 &&
+      dependantsOf(desk.state, last).length === 0
+    )
+      assert.ok(offered.has(last.id), 'the day ended with a tie that nobody was asked to settle');
   }
 
   let start = 0;
