@@ -230,6 +230,7 @@ inEachEngine(
       assert.deepEqual(await violations(desk.page), []);
       await makesCleanStart(desk);
       await seesText(phone, 'The test is over');
+      assert.doesNotMatch(await textOf(phone), /Cannot connect|first to join/);
       await remote.act('agenda', { what: { settings: { admission: 'cards' } } });
 
       await opensInPrepare(desk, 'checklist');

@@ -61,9 +61,10 @@ export function createWaitView({ i18n, changeGroup, reload, otherCode }) {
       setAttr(mark, 'data-alive', !failed);
       setWords(workshop_title, i18n.pick(state.workshop?.title));
       const is_watching = state.you?.needs_card || state.you?.outside;
-      setText(title, i18n.t(failed ? 'failed' : !heard ? 'connecting' : is_watching ? 'wait_watch' : 'wait_title'));
-      setText(text, failed ? (why ?? '') : heard ? i18n.t('wait_text') : slow ? i18n.t('link_lost') : '');
-      setShown(alive.root, heard && !is_watching);
+      const heading = failed ? 'failed' : !heard ? 'connecting' : is_watching ? 'wait_watch' : 'wait_title';
+      setText(title, (failed && why) || i18n.t(heading));
+      setText(text, failed ? '' : heard ? i18n.t('wait_text') : slow ? i18n.t('link_lost') : '');
+      setShown(alive.root, heard && !is_watching && !failed);
       alive.update(state);
       for (const button of [again, other]) setShown(button, failed);
       setText(again, i18n.t('reload'));
