@@ -59,6 +59,9 @@ public:
     std::vector<visible_question> asked(const std::string& voter) const;
     std::vector<entry_number> upvoted(const std::string& voter) const;
 
+    // The latest clean start, or 0. Every receipt from before it belongs to a test.
+    entry_number last_reset() const { return state_->resets().last; }
+
     bool uses_cards() const { return state_->has_cards(); }
     std::optional<own_card> card(const std::string& participant) const;
 

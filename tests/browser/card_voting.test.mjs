@@ -157,6 +157,30 @@ inEachEngine(
       await other.votes({ choice: 'export' });
     });
 
+    test('after a clean start, a phone that was away has no revoked card and no receipt of the test', async (t) => {
+      const { running, desk, codes } = await workshop(t),
+        address = running.address('phone', { lang: 'en' }),
+        phone = await visits(await place.context(t), address);
+      await enters(phone, codes[0]);
+      await desk.act('open', { item: 'one' });
+      await phone.votes({ choice: 'lab' });
+      await phone.page.open('about:blank');
+      await desk.act('close', { item: 'one' });
+      await desk.act('reset');
+
+      await phone.page.open(address);
+      await phone.seesView('card');
+      assert.doesNotMatch(await seesElement(phone, 'main'), /revoked/);
+      await enters(phone, codes[0]);
+      await phone.seesView('waiting');
+      assert.equal(await isShown(phone, '[data-action="receipts"]'), false);
+
+      await phone.page.open('about:blank');
+      await desk.act('revoke', { card: 1 });
+      await phone.page.open(address);
+      await seesProblem(phone, 'card-revoked');
+    });
+
     test('the tablet refuses a missing, revoked or foreign card, and forgets each card after its turn', async (t) => {
       const { running, desk, codes, result } = await workshop(t),
         foreign = (await workshop(t)).codes[0];

@@ -147,13 +147,13 @@ export function openSession(code, storage, page) {
     const { workshop, you, also = [], mine = {} } = message,
       told = [...workshop.items, ...also].map(({ id }) => id);
     [heard, asks] = [true, false];
+    voting.forgetTest(you.reset ?? 0);
     // The tablet is never told a card holder's ballots.
     store.dispatch({ ...message, mine: voting.recall(mine, tablet && you.card ? [] : [...told, ...asked]) });
     for (const receipt of fresh) if (receipt.entry > message.entry) store.dispatch(receipt);
     if (you.card_group || !groupIn(workshop, storage)) storage.set('group', you.group);
     storage.set('inside', !you.outside && !you.needs_card);
-    // A card may have been revoked while this phone was away.
-    card_problem = you.card ? '' : (you.card_problem ?? (storage.get('card') ? 'card-revoked' : card_problem));
+    card_problem = you.card ? '' : (you.card_problem ?? card_problem);
     storage.set('card', you.card ?? null);
     if (!tablet || !you.card) storage.remove('claim');
     outbox.connected(mine);

@@ -122,6 +122,10 @@ export function createVoting(storage, outbox, kindOf) {
       }
       return all;
     },
+    /** Removes the receipts of a test. @param {number} reset the entry of the clean start that ended it */
+    forgetTest(reset) {
+      for (const [key, { entry }] of Object.entries(this.receipts())) if (entry < reset) keep(RECEIPTS, key, null);
+    },
     /** The items in which something is on its way, or was chosen and not sent. */
     unsettled: () => [
       ...outbox.items(),
