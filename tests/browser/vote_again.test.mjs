@@ -37,6 +37,11 @@ inEachEngine('Vote again', (place) => {
     await desk.seesTextIn('[data-dialog="round"]', 'Choose');
     await desk.click('[data-act="again-test"]');
     await desk.seesTextIn('[data-part="test-phone"]', 'a clean start removes the phone');
+    await desk.click('[data-dialog="round"] [data-act="clean-start"]');
+    await desk.seesTextIn('[data-dialog="clean-start"]', 'votes (1)');
+    await desk.click('[data-dialog="clean-start"] [data-act="cancel"]');
+    await desk.presses('round');
+    await desk.click('[data-act="again-test"]');
     await desk.click('[data-dialog="round"] [data-act="round-sure"]');
     await stage.shows({ status: 'open', round: '2' });
     await phone.seesTextIn('[data-notice="repeated"]', 'The earlier vote was annulled');

@@ -4,6 +4,7 @@ import { itemsInOrder, openVotes } from '../../shared/store.js';
 import { ConfirmDialog, showDialog } from '../components/dialog.jsx';
 import { TextList, UserText } from '../components/text.jsx';
 import { askOrThrow } from '../state/ask.js';
+import { ballotsIn } from '../state/ui.js';
 
 /** @param {Desk} desk */
 export function openCleanStart(desk) {
@@ -15,8 +16,9 @@ export function openCleanStart(desk) {
     desk.change({ selected: null, round: null, carry: null, passed: [] });
   }
   showDialog(desk, () => {
-    const rounds = itemsInOrder(desk.state).flatMap((item) => item.rounds ?? []);
-    const ballots = rounds.reduce((sum, round) => sum + round.ballots, 0);
+    const ballots = itemsInOrder(desk.state)
+      .flatMap((item) => (item.rounds ?? []).map(({ round }) => ballotsIn(desk.state, item, round)))
+      .reduce((sum, count) => sum + count, 0);
     const carried = itemsInOrder(desk.state)
       .map((item) => ({ item, options: (item.options ?? []).filter(({ from }) => from || item.runoff_of) }))
       .filter(({ options }) => options.length > 0);

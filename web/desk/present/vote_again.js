@@ -4,7 +4,6 @@ import { isVoid } from '../../shared/annulled.js';
 import { isNumberQuestion } from '../../shared/histogram.js';
 import { isByTables } from '../../shared/projects.js';
 import { randomId } from '../../shared/random_id.js';
-import { tallyOf } from '../../shared/store.js';
 import { hasCosts } from '../editor/catalogue.js';
 import { randomSuffix, withIds } from '../editor/ids.js';
 import { definitionOf } from '../editor/item_definition.js';
@@ -15,7 +14,7 @@ import { fittedParams } from '../ideas/carry.js';
 import { isAnnulled } from '../ideas/source_changes.js';
 import { isLocked } from '../prepare/undo.js';
 import { hasProgress } from '../projects/progress.js';
-import { canReopen, hasBallots } from '../state/ui.js';
+import { ballotsIn, canReopen, hasBallots } from '../state/ui.js';
 
 /** @typedef {import('../../shared/wire.js').Option} Option */
 /** @typedef {{text: string, detail: string}} Entry an option as it is edited */
@@ -27,9 +26,8 @@ const hasEditableList = (state, item) =>
   !(item.in_favour || item.runoff_of || state.workshop?.review_of) &&
   !(isByTables(item) || isNumberQuestion(item) || (item.form && hasCosts(item.form)));
 
-/** Only the tally follows an open round's ballots. @param {State} state @param {Item} item @param {number} round */
-export const ballotsToAnnul = (state, item, round) =>
-  isVoid(item, round) ? 0 : (tallyOf(state, item.id, round)?.ballots ?? item.rounds?.[round - 1]?.ballots ?? 0);
+/** @param {State} state @param {Item} item @param {number} round */
+export const ballotsToAnnul = (state, item, round) => (isVoid(item, round) ? 0 : ballotsIn(state, item, round));
 
 /** @param {State} state @param {Item} item @returns {Choice[]} none if the vote cannot be repeated now */
 export function voteAgainChoices(state, item) {

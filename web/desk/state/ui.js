@@ -117,6 +117,10 @@ export function roundOf(item, round) {
   return (item.rounds ?? []).find((each) => each.round === round) ?? null;
 }
 
+/** Only the tally follows an open round's ballots. @param {State} state @param {Item} item @param {number} round */
+export const ballotsIn = (state, item, round) =>
+  tallyOf(state, item.id, round)?.ballots ?? roundOf(item, round)?.ballots ?? 0;
+
 /** Whether any round of it has a ballot, so that its wording is locked. @param {State} state @param {Item} item */
 export function hasBallots(state, item) {
   return (
