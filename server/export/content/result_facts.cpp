@@ -63,8 +63,10 @@ private:
 
     void add_answers() {
         const bool are_readable = of_.has_result() || of_.ballots_that_are("empty") > 0;  // else they may be encrypted
-        if (place_ == facts_for::vote_log)
-            add_count("counted", of_.is_void() ? words::ballots : words::counted, "counted", true);
+        if (place_ == facts_for::vote_log && of_.is_void())
+            add("counted", words::ballots, in_.number(of_.ballots));
+        else if (place_ == facts_for::vote_log)
+            add_count("counted", words::counted, "counted", true);
         else if (of_.is_in_survey || (asks_for_number(of_.plan) && of_.ballots_that_are("counted") != of_.ballots))
             add_count("answered", words::report_survey_answered, "counted", are_readable);
         if (of_.is_in_survey)

@@ -144,6 +144,12 @@ export async function* documentRules(session, state) {
   if (String([...counted_rounds]) !== (official ? `${vote.id}/${official}` : ''))
     yield 'the vote log counts the official round, and no other';
 
+  const notes = named(readCsv(csv))
+    .filter(({ item, note }) => note && [vote.id, vote.replaces].includes(item))
+    .map(({ note }) => wordsIn(note));
+  if (!discardedRounds(state, vote).every(({ ballots }) => notes.some((note) => note.includes(`Ballots ${ballots} `))))
+    yield 'the vote log gives an annulled round the number of ballots that its notice gives';
+
   const objectives = JSON.parse(comparison).plan?.objectives ?? [],
     adopted = vote.role === 'priorities' && tally ? (tally.result.decision.options ?? []) : [];
   if (String(objectives.map(({ option }) => option)) !== String(adopted))

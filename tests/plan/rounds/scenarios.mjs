@@ -25,7 +25,7 @@ export const SCENARIOS = {
     other_list: ['Laboratory', 'School', 'Water', 'Insurance'],
     ballots({ options, round }) {
       const [first, second] = options.slice(round === 1 ? -2 : 0).map(({ id }) => id);
-      return { vote: [{ points: { [first]: 3, [second]: 2 } }] };
+      return { vote: [{ points: { [first]: 3, [second]: 2 } }, {}] };
     },
   },
   'a secret motion': {
