@@ -224,6 +224,14 @@ TEST_CASE("a reissued card is not too late if nobody else has held it") {
     CHECK(room.round()["result"]["scores"] == json{{"a", 0}, {"b", 2}});
 }
 
+TEST_CASE("on the tablet a reissued card misses the open round, as the console warns") {
+    meeting room;
+    room.tablet(1, room.code(1));
+    room.step("open");
+    room.run({{"do", "reissue"}, {"card", 1}});
+    CHECK(room.choose(room.tablet(2, room.code(1, 2)), "a")["reason"] == "card-too-late");
+}
+
 TEST_CASE("turnout and quorum use the cards that are valid at the close") {
     meeting room;
     room.step("open");
