@@ -91,7 +91,17 @@ bool has_lapsed(const decision& of, const result_event& event) {
         !(of.round == event.round && choice && std::ranges::is_permutation(choice->chosen, event.options));
 }
 
-history_line event_line(const voice& in, const decision& of, const result_event& event) {
+// A count that was replaced before the room saw it had adopted nothing. A notice says if it would have differed.
+std::string earlier_outcome_text(const voice& in, const decision& of, const result_event& event) {
+    const earlier_result& before = event.before;
+    if (!before.decided || before.decided->is == verdict::kind::annulled) return {};
+    const bool replaces_count = event.is == event_kind::reopened || event.is == event_kind::new_round ||
+        (event.is == event_kind::annulled && event.options.empty());
+    return replaces_count && !before.was_shown ? std::string(in(words::history_unannounced))
+                                               : outcome_sentences(in, of, *before.decided, earlier_outcome);
+}
+
+history_line event_line(const voice& in, const decision& of, const result_event& event, bool states_check) {
     constexpr std::array<std::string_view, 9> kinds{"reopened", "new-round", "official-round", "annulled", "restored",
         "excluded", "tie-break", "groups-changed", "cards-blocked"};
     const earlier_result& before = event.before;
@@ -100,10 +110,8 @@ history_line event_line(const voice& in, const decision& of, const result_event&
             has_lapsed(of, event) ? std::string(in(words::history_tie_break_lapsed)) : "",
             before.decided && before.decided->is == verdict::kind::no_quorum ? std::string(in(words::history_no_quorum))
                                                                              : "",
-            before.decided && before.decided->is != verdict::kind::annulled
-                ? outcome_sentences(in, of, *before.decided, earlier_outcome)
-                : "",
-            before.check.empty() ? "" : in(words::history_check, isolated(before.check))})};
+            earlier_outcome_text(in, of, event),
+            states_check ? in(words::history_check, isolated(before.check)) : ""})};
 }
 
 // "“Laboratory” (7 votes), “Shop” (3 votes)"
@@ -190,8 +198,10 @@ std::vector<std::string> other_round_figures(const voice& in, const minutes& tol
 std::vector<history_line> history_of(const voice& in, const minutes& told) {
     std::vector<history_line> lines;
     add_runoffs(in, told, lines);
+    std::set<std::string_view> stated_checks{""};
     for (const result_event& event : told.history)
-        if (const decision* vote = told.of(event.item)) lines.push_back(event_line(in, *vote, event));
+        if (const decision* vote = told.of(event.item))
+            lines.push_back(event_line(in, *vote, event, stated_checks.insert(event.before.check).second));
     std::ranges::stable_sort(lines, {}, &history_line::entry);
     std::set<const decision*> concluded;
     for (auto line = lines.rbegin(); line != lines.rend(); ++line) {

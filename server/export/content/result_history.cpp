@@ -11,7 +11,7 @@ namespace sawt::exporting {
 namespace {
 
 earlier_result result_of(const workshop& state, const item_state& it, const vote_round& round) {
-    earlier_result result{round.number, round.ballots_told(), round.excluded.size(), round.check};
+    earlier_result result{round.number, round.ballots_told(), round.excluded.size(), round.check, round.seen};
     const bool is_counted = round.status == item_status::closed && !round.is_opening() && round.withheld_under == 0;
     if (is_counted && decides(it.plan) && !it.plan.options.empty())
         result.decided = verdict_on(it.plan, round, shown_content(it.plan, round, state.count(it, round)));

@@ -17,6 +17,7 @@ struct earlier_result {
     std::uint64_t ballots = 0;
     std::uint64_t excluded = 0;
     std::string check{};               // "" unless it was closed
+    bool was_shown = false;            // to the room
     std::optional<verdict> decided{};  // only if it was closed and the vote decides between options
 };
 

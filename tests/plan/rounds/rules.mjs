@@ -130,10 +130,10 @@ export function* moveRules({ move, before, after, stage }) {
 export async function* documentRules(session, state) {
   const vote = subjectOf(state),
     { official } = expectedRounds(vote, session.steps),
-    names = ['votes.csv', 'report.html?layout=page', 'comparison.json', 'log.jsonl', 'results'],
+    names = ['votes.csv', 'report.html?layout=page', 'comparison.json', 'log.jsonl', 'results', 'report.html'],
     files = [];
   for (const name of names) files.push(String(await session.file(name)));
-  const [csv, page, comparison, log, results] = files,
+  const [csv, page, comparison, log, results, report] = files,
     text = htmlText(page),
     tally = official && tallyOf(state, vote.id, official);
 
@@ -163,6 +163,15 @@ export async function* documentRules(session, state) {
     if (!discardedRounds(state, vote).every((round) => statesAnnulment(text, round)))
       yield 'the page states each annulled result, with its reason and ballots';
   }
+
+  const was_shown =
+    vote.results === 'live' || session.steps.some((step) => step.do === 'reveal' || step.do === 'tiebreak');
+  if (
+    !was_shown &&
+    !session.steps.some((step) => step.do === 'stands') &&
+    /Until then, the (vote|motion) had/.test(htmlText(report))
+  )
+    yield 'no document says that a result which the room never saw had been adopted';
 
   const book = replay(log),
     differences = compareRounds(book, JSON.parse(results)).flatMap((round) => round.differences);
