@@ -125,6 +125,8 @@ inEachEngine(
       await phone.seesState('refused');
       const results = await running.results();
       assert.equal(results.items.find(({ id }) => id === 'one').rounds[0].ballots, 0);
+      await desk.act('open', { item: 'one' });
+      await phone.seesTextIn('[data-notice="repeated"]:not([hidden])', 'لم ترسل صوتك بعد');
     });
 
     test('gets through where the network breaks WebSockets', async (t) => {

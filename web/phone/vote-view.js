@@ -154,8 +154,11 @@ export function createVoteView(context, voting, item, ballot = createBallotView(
       setAttr(root, 'data-state', standing.name);
       setAttr(root, 'data-sent', sent);
       setText(memory, i18n.t('memory'));
-      const why_again = isVoid(now_item, round - 1) ? 'annulled' : round === 1 && now_item.replaces && 'changed';
-      setText(repeated, why_again ? i18n.t(`repeat_${why_again}`) : '');
+      const why_repeated = isVoid(now_item, round - 1)
+          ? 'repeat_annulled'
+          : round === 1 && now_item.replaces && 'repeat_changed',
+        why_again = standing.was_late ? 'unsent' : why_repeated;
+      setText(repeated, why_again ? i18n.t(why_again) : '');
       setShown(repeated, !!why_again && !standing.mine && !standing.pending);
       setText(live, i18n.t('live_notice'));
       setShown(live, !sent && showsEachBallot(state, now_item));

@@ -22,6 +22,7 @@ const SENT = 'sent'; // ballots that were counted, by item and round: a later ro
  * @property {Pending|null} pending on its way
  * @property {Mine|null} mine counted
  * @property {Message|null} refusal
+ * @property {boolean} was_late it was refused at a close, and the vote has been reopened
  */
 /** @typedef {ReturnType<typeof createVoting>} Voting */
 
@@ -93,7 +94,17 @@ export function createVoting(storage, outbox, kindOf) {
       const open = reopened.has(key) && item.status === 'open';
       const touched = !!kept && !same(finished(item, kept), finished(item, mine?.ballot));
       const name = pending && !open ? 'kept' : refusal ? 'refused' : mine && !touched && !open ? 'counted' : 'draft';
-      return { name, draft: fitting(item, kept), grows: !!reopened.get(key), touched, pending, mine, refusal };
+      const was_late = !refusal && refusals.has(key);
+      return {
+        name,
+        was_late,
+        draft: fitting(item, kept),
+        grows: !!reopened.get(key),
+        touched,
+        pending,
+        mine,
+        refusal,
+      };
     },
     /** What I said in an earlier round. @param {Item} item @param {number} round @returns {Ballot|null} */
     former: (item, round) => storage.get(SENT)?.[keyOf(item, round)] ?? null,
