@@ -63,6 +63,7 @@ inEachEngine('moving on', (place) => {
     await pressesMain(desk, 'close');
     await desk.seesTextIn('.acts-main', 'Settle the tie');
     await pressesMain(desk, 'carry');
+    await desk.seesTextIn('.acts-main', 'Settle the tie first');
     await desk.presses('carry-pass');
     await pressesMain(desk, 'to-records');
     await desk.sees('Results is shown', () => document.body.dataset.mode === 'results');

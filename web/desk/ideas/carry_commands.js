@@ -41,15 +41,18 @@ export function createCarrying(desk, dialogs, { show, open }) {
   /** Asks what of an outcome goes on the next ballot. @param {Item} item @param {boolean} [meant] @param {Item} [target] */
   function carry(item, meant = true, target = undefined) {
     if (isSurvey(desk.state)) return dialogs.useSurvey();
-    const { draft } = begunCarry(item, target);
+    const { draft } = begunCarry(item, target),
+      is_tied = tiedIn(desk.state, item).length > 0,
+      // Otherwise the main button would lead past the tie that it has just offered to settle.
+      must_answer = is_tied && !target && item.role === 'priorities';
     desk.change({
       selected: item.id,
       round: null,
       armed: null,
-      carry: { ...draft, meant: meant || draft.meant, tried: 0, runoff: undefined },
+      carry: { ...draft, meant: meant || must_answer || draft.meant, tried: 0, runoff: undefined },
     });
     // A seat is filled by the room, so the next key leads to a runoff instead of past the tie.
-    const is_first_tie = tiedIn(desk.state, item).length > 0 && runoffsOf(desk.state, item).length === 0;
+    const is_first_tie = is_tied && runoffsOf(desk.state, item).length === 0;
     if (!meant && !target && item.role === 'election' && is_first_tie) beginRunoff();
   }
 
