@@ -91,7 +91,7 @@ function readPage() {
     ids: rows.map(({ dataset }) => dataset.option ?? dataset.repeated),
     whole: rows.filter(isWhole).map(({ dataset }) => dataset.option),
     ticks: document.querySelectorAll('.chart .tick').length,
-    captions: document.querySelectorAll('.chart .leading').length,
+    counts: rows.map(({ dataset }) => Number(dataset.count)),
     has_line: !!document.querySelector('.chart .divider'),
     count: Number(/\d+$/.exec(document.querySelector('#scene .page')?.textContent) ?? 1),
   };
@@ -224,7 +224,8 @@ inEachEngine(
         await stage.seesTextIn('[data-fact="rules"]', RULES[lang]);
         await remote.act('show', { page: 1 });
         await waitFor(stage, '[data-option="o1"]');
-        const [none, some] = await chartRows(stage);
+        const rows = await chartRows(stage),
+          [none, some] = ['o1', 'o2'].map((wanted) => rows.find(({ id }) => id === wanted));
         assert.deepEqual([none.values, none.length, some.values], [['0'], 0, ['12']], 'no sliver and no percentage');
 
         for (const status of ['open', 'closed']) {
@@ -236,11 +237,11 @@ inEachEngine(
               name = `${status} at ${size}`;
             assert.deepEqual(pages.flatMap(({ whole }) => whole).sort(), all.toSorted(), name);
             if (count !== 8) assert.equal(pages.length > 1, count === 25, name);
-            for (const { ids, ticks, captions, has_line } of pages) {
-              const is_live_list = status === 'open' && pages.length > 1;
-              assert.deepEqual([captions, ticks], [is_live_list ? 2 : 0, status === 'closed' ? 2 : 0], name);
-              assert.equal(has_line, status === 'closed', `${name}: a line always marks what is adopted`);
-              if (is_live_list || status === 'closed') assert.deepEqual(ids.slice(0, 2), leaders, name);
+            for (const { ids, ticks, counts, has_line } of pages) {
+              assert.deepEqual([ticks, has_line], status === 'closed' ? [2, true] : [0, false], name);
+              assert.equal(new Set(ids).size, ids.length, `${name}: no option appears twice`);
+              if (status === 'open' && pages.length === 1) continue;
+              assert.deepEqual([ids.slice(0, 2), counts], [leaders, counts.toSorted((a, b) => b - a)], name);
             }
           }
         }

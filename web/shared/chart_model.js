@@ -57,7 +57,7 @@ function rolesIn(item, result, final) {
 }
 
 /** By option: 1, 2, 2, 4. A budget has an order of funding but no ranks. @param {Item} item @param {Result | undefined} result */
-function ranksIn({ form }, result) {
+export function ranksIn({ form }, result) {
   /** @type {Map<string, number>} */
   const ranks = new Map();
   if (!result?.turnout.counted || form?.result === 'budget') return ranks;

@@ -5,7 +5,6 @@ import { toNumber } from '../../shared/numbers.js';
 import { useProjector } from '../context.js';
 import { memo } from '../memo.js';
 import { Chart, Glide, Grow, Invitation, Text } from './chart.jsx';
-import { leadersOf } from './leaders.js';
 import { Legend, layoutLegend } from './legend.jsx';
 import { fillOf, lengthOf, majorityOf } from './options.js';
 import { PagedRows, rowsOf } from './rows.jsx';
@@ -136,7 +135,7 @@ export function BarChart({ told, before, box, numbered, top }) {
           rows={rowsOf(told, numbered, code)}
           box={{ width: box.width, height: box.height - y }}
           final={told.final}
-          leaders={leadersOf(told)}
+          told={told}
           reserve={(size) => Math.max(...all.map(({ parts }) => widthOf(parts, size)))}
           behind={(track) => {
             const { threshold } = scaleOf(track),

@@ -5,7 +5,6 @@ import { apart, inOwnQuadrant } from '../../shared/scatter.js';
 import { useProjector } from '../context.js';
 import { Chart, Glide, Text } from './chart.jsx';
 import { axisName, cutOf, pointsOf, quarterName } from './figures.js';
-import { leadersOf } from './leaders.js';
 import { solidFillOf } from './options.js';
 import { PagedRows, rowsOf } from './rows.jsx';
 import { LINE_HEIGHT, WEIGHT, wrap } from './text_layout.js';
@@ -124,7 +123,7 @@ export function MatrixChart({ told, box }) {
           rows={rows}
           box={{ width: box.width - plane.width - GAP, height: box.height }}
           final={told.final}
-          leaders={leadersOf(told)}
+          told={told}
           reserve={(size) => Math.max(...told.order.map((id) => layoutParts(partsOf(id), size, measure).width))}
           is_list
         >

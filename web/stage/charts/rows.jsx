@@ -6,7 +6,7 @@ import { usePage, useProjector } from '../context.js';
 import { memo } from '../memo.js';
 import { pagesOf } from '../scale.js';
 import { Glide, Text, useLayout } from './chart.jsx';
-import { CAPTION_HEIGHT, finalPages, livePages } from './leaders.js';
+import { leadersOf, pagesWithLeaders, rankedRows } from './leaders.js';
 import { outcomeOf, revealDelay, valueOf } from './options.js';
 import { DIVIDER_HEIGHT, LABEL_SIZE_MIN, fitRows, linesOf, placeRows } from './row_layout.js';
 import { WEIGHT } from './text_layout.js';
@@ -57,34 +57,35 @@ export function rowsOf(told, numbered, code) {
 
 /**
  * @param {Row[]} rows @param {Box} box
- * @param {{reserve?: (size: number) => number, is_list?: boolean, full_pages?: boolean, has_leaders?: boolean}} needs
- *   `reserve`: the width of the values; `is_list`: no bars; `has_leaders`: several pages get the smallest type, to leave room for them
+ * @param {{reserve?: (size: number) => number, is_list?: boolean, full_pages?: boolean, paged_indent?: number}} needs
+ *   `reserve`: the width of the values; `is_list`: no bars; `paged_indent`: several pages get this indent, and the smallest type to
+ *   leave room for the leaders
  */
-export function useRowFit(rows, box, { reserve = () => 0, is_list = false, full_pages, has_leaders = false }) {
+export function useRowFit(rows, box, { reserve = () => 0, is_list = false, full_pages, paged_indent }) {
   const { measure } = useProjector();
-  const indent = indentOf(rows),
+  const own_indent = indentOf(rows),
     labels = rows.map(({ label }) => label.text),
-    dividers = new Set(rows.map(({ outcome }) => outcome)).size - 1;
+    dividers = new Set(rows.map(({ outcome }) => outcome)).size - 1,
+    height = box.height - dividers * DIVIDER_HEIGHT;
   // Rounded up, so that most new votes leave the layout as it is.
   const reserved = (/** @type {number} */ size) => Math.ceil(reserve(size) / 40) * 40;
-  const widths = (/** @type {number} */ size) => {
-    const free = box.width - (indent + AXIS_GAP) * size - reserved(size);
-    return is_list
-      ? [free]
-      : LABEL_SHARES.map((share) => Math.min(share * box.width, free - TRACK_SHARE_MIN * box.width));
-  };
-  const space = {
-    height: box.height - dividers * DIVIDER_HEIGHT,
-    widths,
-    size_max: is_list ? 44 : undefined,
-    full_pages,
-  };
-  const fit = useLayout([labels, box, indent, dividers, is_list, has_leaders, reserved(32), reserved(44)], () => {
-    const largest = fitRows(labels, space, measure),
-      repeats_leaders = has_leaders && largest.per_page < labels.length;
-    return repeats_leaders ? fitRows(labels, { ...space, size_max: LABEL_SIZE_MIN }, measure) : largest;
+  /** @param {number} indent @param {number} [size_max] */
+  function fitWith(indent, size_max) {
+    const widths = (/** @type {number} */ size) => {
+      const free = box.width - (indent + AXIS_GAP) * size - reserved(size);
+      return is_list
+        ? [free]
+        : LABEL_SHARES.map((share) => Math.min(share * box.width, free - TRACK_SHARE_MIN * box.width));
+    };
+    return { ...fitRows(labels, { height, widths, size_max, full_pages }, measure), indent };
+  }
+  const fit = useLayout([labels, box, own_indent, paged_indent, dividers, is_list, reserved(32), reserved(44)], () => {
+    const largest = fitWith(own_indent, is_list ? 44 : undefined);
+    return paged_indent !== undefined && largest.per_page < labels.length
+      ? fitWith(paged_indent, LABEL_SIZE_MIN)
+      : largest;
   });
-  return { ...fit, indent, height: space.height };
+  return { ...fit, height };
 }
 
 const RowLabel = memo(
@@ -141,28 +142,16 @@ export function Picture({ url, x, y, width, height }) {
 
 /** One page of rows. @param {RowsProps & {fit: ReturnType<typeof useRowFit>}} props */
 export function Rows({ rows, box, final, fit, behind, children }) {
-  const { i18n, measure } = useProjector();
+  const { measure } = useProjector();
   const { size } = fit,
-    caption = !final && rows[0].repeated ? CAPTION_HEIGHT : 0,
     changes = rows.map(({ outcome }, at) => at > 0 && outcome !== rows[at - 1].outcome),
     is_grouped = changes.filter(Boolean).length < new Set(rows.map(({ outcome }) => outcome)).size,
     lines = rows.map(({ label, repeated }) => linesOf(label.text, { ...fit, ...repeated }, measure)),
     shapes = lines.map(({ length }, at) => ({ lines: length, divided: final && is_grouped && changes[at] })),
-    places = placeRows(shapes, size, box.height - 2 * caption).map((place, at) => ({
-      ...place,
-      y: place.y + (rows[at].repeated ? caption : 2 * caption),
-    }));
-  // Headings part the live leaders from the list, because a line would read as the limit of what is adopted.
-  const captions =
-    caption > 0
-      ? [
-          { name: 'leading', at: 0 },
-          { name: 'all_options', at: rows.findIndex(({ repeated }) => !repeated) },
-        ]
-      : [];
+    places = placeRows(shapes, size, box.height);
   const x = (fit.indent + AXIS_GAP) * size + fit.label_width,
     top = places[0].y - places[0].height / 2,
-    track = { x, width: box.width - x, size, top, bottom: box.height + caption - top },
+    track = { x, width: box.width - x, size, top, bottom: box.height - top },
     thickness = Math.min(size * 1.45, ...places.map(({ height }) => height * 0.72)),
     slots = rows.map(({ id }, at) => ({
       id,
@@ -171,30 +160,18 @@ export function Rows({ rows, box, final, fit, behind, children }) {
       delay_ms: revealDelay(final, at, rows.length),
     }));
   // A node that moves in the document loses its transition, so the document's order never changes.
-  const stable = rows
-    .map((row, at) => ({ row, at, key: row.repeated && !final ? `leader ${row.id}` : row.id }))
-    .sort((a, b) => (a.key < b.key ? -1 : 1));
+  const stable = rows.map((row, at) => ({ row, at })).sort((a, b) => (a.row.id < b.row.id ? -1 : 1));
   return (
     <g class="rows">
       <g transform={`translate(${x} 0)`}>{behind?.(track, slots)}</g>
-      {captions.map(({ name, at }) => (
-        <Text
-          key={name}
-          class="leading soft"
-          lines={[i18n.t(name)]}
-          y={places[at].y - (places[at].height + caption) / 2}
-          size={28}
-          weight={WEIGHT.bold}
-        />
-      ))}
       <g>
         {places.map(({ y, height }, at) => {
           const line = y - (height + DIVIDER_HEIGHT) / 2;
           return shapes[at].divided && <line key={at} class="divider appear" x2={box.width} y1={line} y2={line} />;
         })}
       </g>
-      {stable.map(({ row, at, key }) => (
-        <Glide key={key} y={places[at].y}>
+      {stable.map(({ row, at }) => (
+        <Glide key={row.id} y={places[at].y}>
           <g
             class="row appear"
             style={{ '--delay': `${slots[at].delay_ms}ms` }}
@@ -215,16 +192,17 @@ export function Rows({ rows, box, final, fit, behind, children }) {
 }
 
 /**
- * Rows on as many pages as they need.
- * @param {RowsProps & Parameters<typeof useRowFit>[2] & {leaders?: string[]}} props `leaders` are in view on every page
+ * Rows on as many pages as they need. With `told`, every page has its leaders, and an open vote with several pages is ranked like a closed one.
+ * @param {RowsProps & Parameters<typeof useRowFit>[2] & {told?: Told}} props
  */
-export function PagedRows({ rows, leaders, reserve, is_list, ...rest }) {
+export function PagedRows({ rows: listed, told, reserve, is_list, ...rest }) {
   const { measure, stacks_pages } = useProjector();
-  const has_leaders = !!leaders && !stacks_pages,
-    fit = useRowFit(rows, rest.box, { reserve, is_list, has_leaders }),
+  const leaders = told && !stacks_pages && (rest.final || !told.keeps_order) ? leadersOf(told) : undefined,
+    ranked = told && leaders && !rest.final ? rankedRows(listed, told) : listed,
+    fit = useRowFit(listed, rest.box, { reserve, is_list, paged_indent: leaders && indentOf(ranked) }),
+    rows = fit.per_page < listed.length ? ranked : listed,
     space = { ...fit, lineCount: (/** @type {Row} */ { label }) => linesOf(label.text, fit, measure).length },
-    with_leaders =
-      has_leaders && fit.per_page < rows.length && (rest.final ? finalPages : livePages)(rows, leaders, space),
+    with_leaders = leaders && fit.per_page < rows.length && pagesWithLeaders(rows, leaders, space),
     pages = with_leaders || pagesOf(rows, fit.per_page),
     page = usePage(pages.length);
   return rows.length > 0 ? <Rows rows={pages[page]} fit={fit} {...rest} /> : null;

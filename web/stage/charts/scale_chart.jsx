@@ -7,7 +7,6 @@ import { useProjector } from '../context.js';
 import { Bar, LABEL_GAP } from './bar_chart.jsx';
 import { Chart, Glide, Invitation, Text } from './chart.jsx';
 import { axisName, boxOf, concordOf } from './figures.js';
-import { leadersOf } from './leaders.js';
 import { Legend, layoutLegend } from './legend.jsx';
 import { fillOf, solidFillOf } from './options.js';
 import { PagedRows, rowsOf } from './rows.jsx';
@@ -71,7 +70,7 @@ function ScaleRows({ told, before, box, numbered, kind, legend: entries, column,
           rows={rowsOf(told, numbered, code)}
           box={{ width: box.width, height: box.height - y }}
           final={told.final}
-          leaders={leadersOf(told)}
+          told={told}
           reserve={reserve}
           behind={(track) => {
             if (is_empty) return <Invitation told={told} box={{ width: track.width, height: box.height - y }} />;

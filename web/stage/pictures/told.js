@@ -23,10 +23,10 @@ import { joinNames } from '../../shared/sheet.js';
 /** @typedef {ReturnType<typeof tell>} Told */
 
 /**
- * @param {{item: Item, tally: Tally, final: boolean}} what `final`: the round is closed
+ * @param {{item: Item, tally: Tally, final: boolean, keeps_order?: boolean}} what `final`: the round is closed; `keeps_order`: the facilitator asked for the ballot's order
  * @param {I18n} i18n @param {boolean} [sorted] best first, instead of as on the ballot paper; by the vote's purpose if absent
  */
-export function tell({ item, tally, final }, i18n, sorted) {
+export function tell({ item, tally, final, keeps_order = false }, i18n, sorted) {
   const result = /** @type {Result} */ (tally.result),
     options = item.options ?? [],
     chart = chartOf(item, tally, { final, ranked: sorted }),
@@ -44,6 +44,7 @@ export function tell({ item, tally, final }, i18n, sorted) {
     label,
     i18n,
     final,
+    keeps_order,
     round: tally.round,
     ballots: tally.ballots,
     params: item.params ?? {},

@@ -28,7 +28,7 @@ export function ResultsView({ scene, state, since }) {
   const { item, tally, is_final } = scene;
   if (!item || !tally?.result) return null;
   const ranked = isSorted(state.stage, scene),
-    told = tell({ item, tally, final: is_final }, i18n, ranked),
+    told = tell({ item, tally, final: is_final, keeps_order: state.stage.order === 'paper' }, i18n, ranked),
     before = scene.before && tell({ item, tally: scene.before, final: true }, i18n),
     face = faceOf(state.stage, scene),
     has_histogram = isNumberQuestion(item) && face === 'picture' && tally.result.decision?.is !== 'withheld';
