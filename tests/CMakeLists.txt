@@ -14,7 +14,7 @@ endif()
 set(basic_tests unit counting documents privacy releases lifecycle images transfer
   formats_commands kill_program kill_secret_close backup
   "plan_.*" "plain_(forms|audience|survey)" "workspaces_.*" "docs_.*" edited_agenda wifi_password strangers input_files desktop
-  connection_check built_in_pages following language_fallback scale_labels "script_.*" "browser_(main_job|whole_workshop)")
+  connection_check built_in_pages following language_fallback scale_labels "script_.*" browser_main_job)
 # These match a pattern above, but need other tools or search many states.
 set(not_basic plan_schemas docs_catalogues docs_browsers plan_rounds_search plan_attendance_grid plan_assistant_effects plan_revisions
   plan_editions plan_register_history)

@@ -5,7 +5,6 @@ import assert from 'node:assert/strict';
 import { rmSync } from 'node:fs';
 import { describe, test } from 'node:test';
 
-import { isShort } from '../support/long_cases.mjs';
 import { isFull } from './room/sampling.mjs';
 import { atEnd, inEachEngine, server } from './room/suite.mjs';
 import { agendaOf, schema } from './whole_workshop/agenda.mjs';
@@ -39,7 +38,6 @@ function seeds() {
       return range(first, last - first + 1);
     });
   if (isFull) return [...range(0, CYCLE), ...range(FIRST_LOCAL_SEED, LOCAL_LANGUAGES.length)];
-  if (isShort) return DEFAULT_SEEDS.slice(0, 1);
   if ((process.env.SAWT_SEED ?? '1') === '1') return DEFAULT_SEEDS;
   const count = DEFAULT_SEEDS.length;
   return range(Number(process.env.SAWT_SEED) * count, count).map((seed) => seed % CYCLE);
