@@ -11,9 +11,9 @@ if(NOT CMAKE_BUILD_TYPE STREQUAL RelWithDebInfo)
 endif()
 
 # `./dev test` runs the tests labelled `basic`. They need only the target basic_programs, Node.js and Chromium. All others are `extended`.
-set(basic_tests unit counting documents privacy releases lifecycle images transfer
+set(basic_tests unit counting documents privacy releases lifecycle transfer
   formats_commands kill_program kill_secret_close backup
-  "plan_.*" "plain_(forms|audience|survey)" "workspaces_.*" "docs_.*" edited_agenda wifi_password strangers input_files desktop
+  "plan_.*" "workspaces_.*" "docs_.*" edited_agenda wifi_password strangers input_files desktop
   connection_check built_in_pages following language_fallback scale_labels "script_.*" browser_main_job)
 # These match a pattern above, but need other tools or search many states.
 set(not_basic plan_schemas docs_catalogues docs_browsers plan_rounds_search plan_attendance_grid plan_assistant_effects plan_revisions
