@@ -169,9 +169,10 @@ inEachEngine('the board', (place) => {
     await asksToHide();
     await looksAt(helper, 'hide-asked');
     await looksAt(desk, 'hide-request');
-    assert.equal(await phone.page.eval(() => document.body.textContent.includes('[…')), false);
+    assert.equal(await phone.page.eval(() => document.body.innerText.includes('[…')), false);
     await desk.click('[data-act="confirm-hiding"]');
-    await seesText(phone, 'body', '[…');
+    await seesText(phone, '.options', '[…');
+    await seesText(phone, '.options', 'أخفاه الميسّر');
     await seesText(helper, 'body', 'Hidden from the projector');
     crowd[0].cast('first', { points: { [(await optionsOn(desk))[0]]: 5 } });
     await crowd[0].settled();

@@ -2,6 +2,7 @@
 
 import { useState } from 'preact/hooks';
 import { currentRound } from '../../shared/current_round.js';
+import { isHiddenOption } from '../../shared/hidden_option.js';
 import { openCleanStart } from '../checklist/clean_start.jsx';
 import { useDesk } from '../components/context.js';
 import { Dialog } from '../components/dialog.jsx';
@@ -29,9 +30,6 @@ import {
 
 /** @typedef {import('./vote_again.js').Choice} Choice */
 
-/** The server's placeholder for an option that quotes a hidden idea. */
-const HIDDEN_OPTION = /^\[… \d+\]$/u;
-
 /** By a vote's id and its list, the edited list of a dialog that was closed with Escape or its close button. @type {Map<string, string>} */
 const unfinished = new Map();
 
@@ -49,7 +47,7 @@ export function VoteAgainDialog({ item }) {
     [choice, setChoice] = useState(choices.find((one) => one === 'round' || !annuls)),
     old = (item.options ?? []).map((option) => entryOf(option, textOf)),
     key = `${item.id}\n${listOf(old)}`,
-    [list, setList] = useState(unfinished.get(key) ?? listOf(old.filter(({ text }) => !HIDDEN_OPTION.test(text)))),
+    [list, setList] = useState(unfinished.get(key) ?? listOf(old.filter(({ text }) => !isHiddenOption(text)))),
     [reason, setReason] = useState('');
   const entries = entriesIn(list, old),
     lines = entries.map(({ text }) => text),
