@@ -178,6 +178,9 @@ inEachEngine(
         marks = { '1-1': 'Done after the deadline', '1-2': 'Done by', '2-1': 'Should have started' };
       await desk.setsLanguage('en');
       await desk.click('.agenda [data-act="track-plan"]');
+      await desk.sees('a warning about the one project that may have been late', () =>
+        /: 1\.2 [^·]+$/u.test(document.querySelector('[data-part="unknown-timing"]')?.textContent),
+      );
       await closesProgress(desk);
       for (const page of [stage, desk])
         for (const [id, text] of Object.entries(marks)) await page.seesTextIn(`[data-project="${id}"]`, text);

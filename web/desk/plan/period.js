@@ -1,6 +1,6 @@
 // The drafts of the Progress form, and the questions that it asks about them. Pure.
 
-import { isSamePlace } from './register.js';
+import { indicatorsOf, isSamePlace, plannedProjects } from './register.js';
 
 /** @import {Change, Indicator, Project, Register} from '../../shared/register_types.d.ts' */
 /** @import {Draft} from './store.js' */
@@ -87,6 +87,14 @@ export function missingFromReport(today, dated) {
     funding: today.filter((one) => earlier(one) && one.funding.committed !== earlier(one)?.funding.committed),
   };
 }
+
+/** The finished projects and reached targets that a report can call neither on time nor late. @param {Register} dated */
+export const unknownTimings = (dated) => ({
+  projects: plannedProjects(dated).filter(({ completion }) => completion?.timing === 'unconfirmed'),
+  indicators: indicatorsOf(dated)
+    .map(({ indicator }) => indicator)
+    .filter(({ assessment }) => assessment.completion?.timing === 'unconfirmed'),
+});
 
 /** The last report, if it ends on that day and was withdrawn. @param {Register['reports']} reports @param {string} day */
 export const reportToReplace = (reports, day) => reports.slice(-1).find(({ to, withdrawn }) => withdrawn && to === day);

@@ -14,9 +14,9 @@ import { Differences } from './differences.jsx';
 import { DayField, FIRST_DAY } from './forms.jsx';
 import { IssuedList } from './issued.jsx';
 import { UntranslatedReport, useUntranslated } from './missing_translations.jsx';
-import { missingFromReport, reportToReplace } from './period.js';
-import { plannedProjects } from './register.js';
-import { titleOf } from './wording.js';
+import { missingFromReport, reportToReplace, unknownTimings } from './period.js';
+import { plannedProjects, textIn } from './register.js';
+import { isolated, titleOf } from './wording.js';
 
 /** @import {Register} from '../../shared/register_types.d.ts' */
 
@@ -31,6 +31,16 @@ const omissions = (i18n, today, dated) =>
       ([kind, projects]) =>
         `${i18n.t(`strategy_later_${kind}`)} ${joinFacts(...projects.map((one) => titleOf(i18n, one)))}.`,
     );
+
+/** @param {I18n} i18n @param {Register} dated @returns {string} '' if every timing is known */
+function timingWarning(i18n, dated) {
+  const { projects, indicators } = unknownTimings(dated),
+    names = [
+      ...projects.map((one) => titleOf(i18n, one)),
+      ...indicators.map(({ name }) => isolated(textIn(i18n, name))),
+    ];
+  return names.length > 0 ? `${i18n.t('strategy_timing_unknown')} ${joinFacts(...names)}.` : '';
+}
 
 /** @param {{date: string, dated?: Register, save: () => Promise<void>, proposeDate: (day: string) => void}} props `save` saves the form */
 export function Reporting({ date, dated, save, proposeDate }) {
@@ -62,12 +72,14 @@ export function Reporting({ date, dated, save, proposeDate }) {
     const from = await prepare(true),
       twin = register.reports.find(({ to, withdrawn }) => to === date && !withdrawn);
     if (store.drafts().some(({ hold }) => hold === 'revision')) throw new Error(t('strategy_save_first'));
-    const count = (await untranslated.refresh()).length;
+    const count = (await untranslated.refresh()).length,
+      reported = await store.read(`date=${date}`);
     const sentences = [
       t('strategy_issue_about', { from: dateText(i18n, from), to: dateText(i18n, date) }),
       twin && t('strategy_issue_twice', { number: twin.number }),
       !register.version && t('strategy_issue_unapproved'),
-      ...omissions(i18n, store.register() ?? register, await store.read(`date=${date}`)),
+      ...omissions(i18n, store.register() ?? register, reported),
+      timingWarning(i18n, reported),
       await fetchAnnulledWarning(i18n, register),
       count > 0 && t('strategy_report_untranslated', { count }),
     ];
@@ -88,6 +100,7 @@ export function Reporting({ date, dated, save, proposeDate }) {
     <>
       <h3>{t('strategy_report')}</h3>
       {dated && omissions(i18n, register, dated).map((text) => <Note key={text} class="warning" text={text} />)}
+      {dated && <Note class="warning" data-part="unknown-timing" text={timingWarning(i18n, dated)} />}
       <div class="row plan-inline">
         <DayField
           name="report-from"
