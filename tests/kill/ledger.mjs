@@ -51,14 +51,18 @@ export class Ledger {
     }
   }
 
-  /** For good, unless `retry`: but while the same ballot is under way a second time, that one's answer is still to come. */
-  refused({ id, reason, retry }) {
+  /**
+   * For good, unless `retry`: but while the same ballot is under way a second time, that one's answer is still to come.
+   * @param {boolean} [is_overtaken] a receipt arrived on another connection meanwhile, so the server may have refused first
+   */
+  refused({ id, reason, retry }, is_overtaken = false) {
     if (this.deaf) return;
     const asked = this.asked.get(id);
     if (!asked) return this.complaints.push(`a refusal (${reason}) of ${id}, which nobody sent`);
-    if (asked.receipt && !retry) this.complaints.push(`${id} was acknowledged, and refused later (${reason})`);
+    if (asked.receipt && !retry && !is_overtaken)
+      this.complaints.push(`${id} was acknowledged, and refused later (${reason})`);
     asked.flying -= 1;
-    asked.refused = !retry && asked.flying <= 0;
+    asked.refused = !retry && !is_overtaken && asked.flying <= 0;
   }
 
   /** A new connection: what was sent on the old one is never answered. */

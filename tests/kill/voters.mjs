@@ -55,11 +55,11 @@ class Person {
     this.link.end();
   }
 
-  hear(said) {
+  hear(said, is_overtaken) {
     if (said.type === 'welcome') return this.welcomed(said);
     if (said.type === 'change') return this.see(said.items);
     if (said.type !== 'receipt' && said.type !== 'refused') return;
-    this.ledger[said.type](said);
+    this.ledger[said.type](said, is_overtaken);
     if (said.retry) return setTimeout(() => this.here && this.again(this.ledger.asked.get(said.id)), 100);
     this.told(said);
   }
@@ -181,7 +181,7 @@ export class PostingVoter extends Voter {
 
   cast(asked) {
     if (!this.posts) return super.cast(asked);
-    const { id, item, round, ballot } = asked;
+    const { id, item, round, ballot, receipt: earlier_receipt } = asked;
     asked.flying += 1;
     const [host, port] = this.ready.listen.split(':');
     const headers = { authorization: `Bearer ${this.token}`, 'content-type': 'application/json' };
@@ -201,7 +201,7 @@ export class PostingVoter extends Voter {
       answer.on('end', () => {
         answered = answer.complete;
         if (!answered) return;
-        if (answer.statusCode === 200) this.hear(JSON.parse(text));
+        if (answer.statusCode === 200) this.hear(JSON.parse(text), asked.receipt !== earlier_receipt);
         else this.ledger.complaints.push(`a posted ballot was answered ${answer.statusCode} ${text}`);
       });
       answer.on('error', () => {});
