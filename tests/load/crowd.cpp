@@ -71,6 +71,7 @@ void crowd::enter(step next) {
     told_ = false;
     if (next == step::ready) {
         at_start_ = so_far_;
+        ready_us_ = now_us_;
         stall();
     }
     if (next == step::measure) plan();

@@ -128,6 +128,7 @@ private:
     int epoll_ = -1;
     std::int64_t now_us_ = 0;
     std::int64_t swept_us_ = 0, began_us_ = 0;
+    std::int64_t ready_us_ = 0;
     std::int64_t newest_entry_ = 0;  // that a receipt named, or that was published
     std::vector<phone> phones_;      // the publisher is the last
     std::vector<std::string> tokens_;

@@ -114,7 +114,8 @@ void crowd::take_tally(phone& one, arrivals::place which) {
     }
     ++so_far_.tallies;
     if (step_ < step::ready || step_ > step::finish) return;
-    if (had->second.first_us != 0) age_us.add(now_us_ - had->second.first_us);
+    // A tally that was sent while the phones joined is older than the measurement.
+    if (had->second.first_us >= ready_us_) age_us.add(now_us_ - had->second.first_us);
     lag_us.add(now_us_ - which->second.first_us);
 }
 
