@@ -2,7 +2,7 @@
 // verification fails or the page shows the same, apart from what it labels as not verified.
 
 import assert from 'node:assert/strict';
-import { mkdtempSync } from 'node:fs';
+import { mkdtempSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
@@ -10,16 +10,18 @@ import { examine } from '../../web/check/examine.js';
 import { displayedRounds } from '../../web/records/displayed_rounds.js';
 import { createRoundCard } from '../../web/records/round_card.js';
 import { createRoundList } from '../../web/records/round_list.js';
-import { compareDisplayed } from '../../web/recount/compare_displayed.js';
+import { compareDisplayed, NOT_DISPLAYED } from '../../web/recount/compare_displayed.js';
 import { replay } from '../../web/recount/replay.js';
 import { verify } from '../../web/recount/verify.js';
 import { createI18n } from '../../web/shared/i18n.js';
 import { empty, reduce } from '../../web/shared/store.js';
 import { wordsOf } from '../../web/words/books.js';
-import { connect } from '../support/client.mjs';
+import { agendaOf, poll } from '../support/agenda.mjs';
+import { connect, Facilitator } from '../support/client.mjs';
 import { call } from '../support/http.mjs';
 import { need } from '../support/packages.mjs';
 import { scratchFolder } from '../support/program.mjs';
+import { Server } from '../support/server.mjs';
 import { meetings } from './all_meetings.mjs';
 import { serve } from './outputs.mjs';
 
@@ -93,9 +95,9 @@ function verifiedView(book, results, welcome) {
   return list.root.innerHTML;
 }
 
-/** The log and the welcome with only one vote, and the vote that its reasons are about. */
+/** The log and the welcome with only one vote, and the votes that it replaces or that its reasons are about. */
 function narrowed(book, { type, workshop, tallies }, vote) {
-  const items = [vote, ...workshop.items.filter(({ id }) => id === vote.params?.reasons?.vote)],
+  const items = [vote, ...workshop.items.filter(({ id }) => [vote.replaces, vote.params?.reasons?.vote].includes(id))],
     ids = items.map(({ id }) => id);
   return [
     { ...book, items: new Map([...book.items].filter(([id]) => ids.includes(id))) },
@@ -126,41 +128,72 @@ function unnoticedChanges(book, welcome, results) {
   return unnoticed;
 }
 
-for (const meeting of meetings)
-  test(meeting.name, async (t) => {
-    const workshop = await serve(t, meeting, mkdtempSync(join(scratch.path, 'meeting-'))),
-      page = await connect(workshop, { role: 'organiser', key: workshop.keys.organiser }),
-      displayed = displayedRounds(reduce(empty, page.welcome)),
-      [results, log] = await Promise.all(['results', 'log.jsonl'].map(async (at) => (await call(workshop, at)).blob()));
-    page.close();
-    const found = await verify({ results, log, displayed }),
-      listed = JSON.parse(await results.text());
-    if (listed.log_until) return assert.equal(found.status, 'withheld');
-    assert.deepEqual(
-      found.verdicts.flatMap(({ item, differences }) => differences.map((one) => ({ item, ...one }))),
-      [],
-    );
-    assert.equal(found.status, 'right');
+/** The members that closed votes had when they passed verification. */
+const verified_members = new Set();
 
-    const book = replay(await log.text()),
-      votes = page.welcome.workshop.items.filter(({ kind }) => kind === 'vote');
-    for (const vote of votes.filter(({ status }) => status === 'closed')) {
-      const [own, welcome] = narrowed(book, page.welcome, vote),
-        at = vote.rounds.length - 1,
-        path = ['workshop', 'items', 0, 'rounds', at, 'paper'],
-        lie = withChange(welcome, path, vote.rounds[at].paper === 'only' ? undefined : 'only');
-      assert.ok(verifiedView(own, listed, lie) === null, `${vote.id} passes with a false paper mode`);
-    }
-    const offline = await examine(log, { key: '', checkpoint: '' }, null, { progress() {} }),
-      labelsOf = ({ revealed, stands, rounds }) => [revealed, stands, rounds.map(({ notices = [] }) => notices.length)];
-    assert.deepEqual(offline.workshop.items.map(labelsOf), votes.map(labelsOf), 'the offline page without its library');
-    assert.deepEqual(
-      votes.flatMap((vote) => unnoticedChanges(...narrowed(book, page.welcome, vote), listed)),
-      [],
-    );
-  });
+async function checkWorkshop(workshop) {
+  const page = await connect(workshop, { role: 'organiser', key: workshop.keys.organiser }),
+    displayed = displayedRounds(reduce(empty, page.welcome)),
+    [results, log] = await Promise.all(['results', 'log.jsonl'].map(async (at) => (await call(workshop, at)).blob()));
+  page.close();
+  const found = await verify({ results, log, displayed }),
+    listed = JSON.parse(await results.text());
+  if (listed.log_until) return assert.equal(found.status, 'withheld');
+  assert.deepEqual(
+    found.verdicts.flatMap(({ item, differences }) => differences.map((one) => ({ item, ...one }))),
+    [],
+  );
+  assert.equal(found.status, 'right');
+
+  const book = replay(await log.text()),
+    votes = page.welcome.workshop.items.filter(({ kind }) => kind === 'vote');
+  for (const vote of votes.filter(({ status }) => status === 'closed')) {
+    for (const name of Object.keys(vote)) verified_members.add(name);
+    const [own, welcome] = narrowed(book, page.welcome, vote),
+      at = vote.rounds.length - 1,
+      path = ['workshop', 'items', 0, 'rounds', at, 'paper'],
+      lie = withChange(welcome, path, vote.rounds[at].paper === 'only' ? undefined : 'only');
+    assert.ok(verifiedView(own, listed, lie) === null, `${vote.id} passes with a false paper mode`);
+  }
+  const offline = await examine(log, { key: '', checkpoint: '' }, null, { progress() {} }),
+    labelsOf = ({ revealed, stands, rounds }) => [revealed, stands, rounds.map(({ notices = [] }) => notices.length)];
+  assert.deepEqual(offline.workshop.items.map(labelsOf), votes.map(labelsOf), 'the offline page without its library');
+  assert.deepEqual(
+    votes.flatMap((vote) => unnoticedChanges(...narrowed(book, page.welcome, vote), listed)),
+    [],
+  );
+}
+
+for (const meeting of meetings)
+  test(meeting.name, async (t) => checkWorkshop(await serve(t, meeting, mkdtempSync(join(scratch.path, 'meeting-')))));
+
+test('a vote whose quorum changed between its rounds', async (t) => {
+  const server = await Server.start(agendaOf([poll('motion')], { meeting: { members: 2, quorum: '1/2' } }));
+  t.after(() => server.stop());
+  const desk = await Facilitator.open(server),
+    phone = await connect(server);
+  await desk.act('open', { item: 'motion' });
+  await phone.cast('motion', { choice: 'a' });
+  await desk.act('close', { item: 'motion' });
+  await desk.act('agenda', { what: { meeting: { members: 2, quorum: '2/3' } } });
+  for (const command of ['round', 'open', 'close']) await desk.act(command, { item: 'motion' });
+  for (const client of [desk, phone]) client.close();
+  await checkWorkshop(server);
+});
 
 test('hundreds of changes were caught, among them those of notices, and hundreds changed nothing', () => {
   assert.ok(caught.size > 600 && harmless.size > 300, `only ${caught.size} and ${harmless.size}`);
   for (const kind of ['add', 'remove']) assert.ok(caught.has(`closed: ${kind} workshop.items.*.rounds.*.notices`));
+});
+
+test('each member that a vote can have has passed verification in some meeting, or is exempt', () => {
+  const types = readFileSync(new URL('../../web/shared/wire.js', import.meta.url), 'utf8'),
+    [item_type] = types.match(/@typedef \{object\} Item [^]*?\*\//),
+    members = [...item_type.matchAll(/@property \{.*\} \[?(\w+)/g)].map(([, name]) => name),
+    of_slides = ['image', 'deck', 'questions', 'lines'];
+  assert.ok(members.includes('hide_requests'));
+  assert.deepEqual(
+    members.filter((name) => ![...verified_members, ...NOT_DISPLAYED.vote, ...of_slides].includes(name)),
+    [],
+  );
 });

@@ -27,6 +27,8 @@ export const NOT_DISPLAYED = {
     'speaker_note outdated originals carries based_on settled own_rules',
     // For running the vote on phones and the projector.
     'shuffle results batch seconds ends then covered previous chart reasons current replaces replaced_by',
+    // For hiding responses.
+    'hide_requests hidden_options',
     // For the plan and the documents, which are not verified here.
     'role roles assumed_role priorities implied_motion',
   ),
