@@ -17,6 +17,7 @@
 
 import { words } from '#words/core+phone';
 import { el, setAttr, setShown, setText } from '../shared/dom.js';
+import { isHiddenOption } from '../shared/hidden_option.js';
 import { addFormats } from '../shared/i18n.js';
 import { empty } from '../shared/store.js';
 import { createAnnouncer } from './announcements.js';
@@ -43,6 +44,7 @@ import {
 import { createMoreBelow } from './more_below.js';
 import { neededItems, wantedParts } from './needs.js';
 import { dress, i18n, inVerbsOf, place, say } from './page.js';
+import { details } from './paper.js';
 import { createLanguages, createSegments } from './segments.js';
 import { openSession, voterStorage } from './session.js';
 import { reasonText } from './slip.js';
@@ -74,6 +76,8 @@ const VIEWS = {
   closed: createClosedView,
   results: createResultsView,
 };
+
+details.of = ({ text, detail }) => (isHiddenOption(i18n.pick(text).text) ? i18n.t('write_hidden') : detail);
 
 const main = place('main'),
   line = place('line');
