@@ -8,8 +8,8 @@ function(sawt_layer name)
   add_library(sawt_${name} STATIC ${sources} ${ARGN})
   target_include_directories(sawt_${name} PUBLIC ${PROJECT_SOURCE_DIR})
   target_link_libraries(sawt_${name} PRIVATE sawt_options)
-  if(SAWT_STATIC AND NOT WIN32 AND name MATCHES "^(export|formats|xlsx|downloads|transfer|workspaces|desktop|online)$")
-    # A single file has a size limit, and voting does not wait for these layers. The Windows preset already uses -Os.
+  if(SAWT_STATIC AND NOT WIN32 AND name MATCHES "^(export|formats|xlsx|downloads|transfer|workspaces|desktop|online|plain)$")
+    # A single file has a size limit, and only ballots from the basic page wait for these layers. The Windows preset already uses -Os.
     target_compile_options(sawt_${name} PRIVATE -Os)
   elseif(NOT name MATCHES "^(platform|log)$")  # the others all use JSON and large numbers
     sawt_precompile(sawt_${name} REUSE_FROM sawt_record)
