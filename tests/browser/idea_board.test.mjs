@@ -105,6 +105,7 @@ inEachEngine('the board', (place) => {
     assert.deepEqual(await countsOn(desk), sizes);
     await desk.click('[data-topic]:first-child [data-act="open-topic"]');
     await page.typeAtCursor(TITLE);
+    assert.equal(await desk.valueIn('[data-field="topic-title"]'), TITLE, 'typing replaces the title');
     await seesText(desk, '[data-term][data-is="held"]', made[0][0]);
     await looksAt(desk, 'topic');
     await page.press('Enter');

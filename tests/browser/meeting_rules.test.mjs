@@ -91,7 +91,11 @@ inEachEngine('the rules of a meeting', (place) => {
     await until('the timer only warns', async () => /"then":"warn"/.test(await running.read('log.jsonl')));
 
     await desk.click(act('head-count'));
+    await desk.page.typeAtCursor('40\n');
+    await seesIn(desk, act('head-count'), 'Change');
+    await desk.click(act('head-count'));
     await desk.page.typeAtCursor('٢');
+    assert.equal(await desk.valueIn(field('meeting-present')), '٢', 'typing replaces the earlier count');
     await desk.page.press('Enter');
     await seesIn(desk, '[data-part="hint"]', 'more ballots than the 2 counted as present. Count again');
     await desk.presses('close');

@@ -50,10 +50,10 @@ function TopicDialog({ item, session, id, onClosed }) {
           name="topic-title"
           label={t('board_title')}
           autofocus
+          data-select-text
           disabled={!!target}
           maxlength={TEXT_LENGTH_MAX}
           value={target?.text ?? typed ?? topic.text}
-          onFocus={(/** @type {{currentTarget: HTMLInputElement}} */ { currentTarget }) => currentTarget.select()}
           onChange={setTyped}
         />
       )}

@@ -65,7 +65,7 @@ const blur = () => document.activeElement instanceof HTMLElement && document.act
  * @property {(DialogAction | false | null | undefined)[]} [actions] at the foot
  * @property {string} [submit] the `act` of the action that Enter in a field runs
  * @property {Children} [footer] before the actions
- * @property {Children} children the element with `autofocus` gets the focus
+ * @property {Children} children the element with `autofocus` gets the focus; if it has `data-select-text` too, typing replaces its text
  */
 
 /** @param {DialogProps} props */
@@ -75,7 +75,12 @@ export function Dialog({ name, title, wide, actions = [], submit, footer, childr
     dialog = useRef(/** @type {HTMLDialogElement | null} */ (null));
   const [busy, setBusy] = useState(false);
   const [error, setError] = useState('');
-  useLayoutEffect(() => showModal(/** @type {HTMLDialogElement} */ (dialog.current)), []);
+  useLayoutEffect(() => {
+    const element = /** @type {HTMLDialogElement} */ (dialog.current);
+    showModal(element);
+    // WebKit discards a selection that the field's own focus handler makes.
+    /** @type {HTMLInputElement | null} */ (element.querySelector('[autofocus][data-select-text]'))?.select();
+  }, []);
 
   /** @param {DialogAction} action */
   async function perform({ run, off }) {

@@ -12,9 +12,6 @@ import { isSurvey } from '../survey/survey.js';
 
 export const HEAD_COUNT_MAX = 1_000_000;
 
-/** Typing then replaces the number. @param {{currentTarget: HTMLInputElement}} event */
-export const selectText = ({ currentTarget }) => currentTarget.select();
-
 export function HeadCountButton() {
   const desk = useDesk(),
     { t, i18n, state } = desk,
@@ -64,7 +61,7 @@ function HeadCountDialog() {
         inputmode="numeric"
         dir={undefined}
         autofocus
-        onFocus={selectText}
+        data-select-text
         value={typed}
         onChange={setTyped}
       />

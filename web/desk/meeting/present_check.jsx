@@ -11,7 +11,7 @@ import { Note } from '../components/text.jsx';
 import { closingWarning, lacksQuorum } from '../state/closing.js';
 import { attendanceHints, attendanceOf, isPresent, turnoutWords } from '../state/turnout.js';
 import { hasTooFewToClose } from '../state/warnings.js';
-import { HEAD_COUNT_MAX, selectText } from './head_count_dialog.jsx';
+import { HEAD_COUNT_MAX } from './head_count_dialog.jsx';
 import { peopleNeeded } from './rules.js';
 
 let is_loading_list = false;
@@ -103,7 +103,7 @@ function ThosePresent({ opened, proxies }) {
         inputmode="numeric"
         dir={undefined}
         autofocus
-        onFocus={selectText}
+        data-select-text
         value={typed}
         onChange={setEntered}
       />

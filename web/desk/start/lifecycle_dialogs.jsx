@@ -1,6 +1,6 @@
 // The dialogs that duplicate a workshop, download its agenda and delete it.
 
-import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 import { languageName } from '../../shared/language_choice.js';
 import { westernDigits } from '../../shared/numbers.js';
 import { randomId } from '../../shared/random_id.js';
@@ -33,8 +33,6 @@ function DuplicateDialog({ page, workshop: { code, title, workspace: own_workspa
     /** @type {Record<string, string>} */ (typeof title === 'string' ? { [own]: title } : title),
   );
   const langs = Object.keys(texts).sort((a, b) => Number(b === own) - Number(a === own));
-  const fields = useRef(/** @type {HTMLDivElement | null} */ (null));
-  useLayoutEffect(() => fields.current?.querySelector('input')?.select(), []);
 
   /** An empty field removes its language. If all are empty, the title stays. */
   function typedTitle() {
@@ -59,7 +57,7 @@ function DuplicateDialog({ page, workshop: { code, title, workspace: own_workspa
           />
         ))}
       </div>
-      <div class="start-list stack" ref={fields}>
+      <div class="start-list stack">
         {langs.map((lang, at) => (
           <TextField
             key={lang}
@@ -70,6 +68,7 @@ function DuplicateDialog({ page, workshop: { code, title, workspace: own_workspa
             }
             name={at > 0 ? `title-${lang}` : 'title'}
             autofocus={at === 0}
+            data-select-text
             value={texts[lang]}
             onChange={(text) => setTexts({ ...texts, [lang]: text })}
           />
