@@ -3,11 +3,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { until } from '../support/until.mjs';
 import { violations } from './room/axe.mjs';
 import { Stage } from './room/people.mjs';
 import { chartRows, outside, press } from './room/pictures.mjs';
-import { settle } from './room/settle.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
 const texts = (pairs) => pairs.map(([ar, en], at) => ({ id: `o${at}`, text: { ar, en } }));
@@ -81,7 +79,6 @@ inEachEngine(
       await cast((voter) => ({ approve: PRIORITIES.filter((_, at) => voter < counts[at]).map(({ id }) => id) }));
       await stage.showsCounts(Object.fromEntries(PRIORITIES.map(({ id }, at) => [id, counts[at]])));
       const fits = async (what) => {
-        await settle(stage.page);
         const rows = await chartRows(stage);
         assert.deepEqual(
           [rows.length, rows.filter(({ size }) => size < 31.9), await outside(stage)],
@@ -158,9 +155,10 @@ inEachEngine(
           ),
         );
         assert.deepEqual(starts, still ? [null, null, null] : [700, 350, 0]);
-        await until(
-          'the numbers have counted up',
-          async () => (await chartRows(stage)).map(({ values }) => values[0]).join() === '4,2,1',
+        await stage.page.protocol.send('Animation.setPlaybackRate', { playbackRate: 1 });
+        assert.deepEqual(
+          (await chartRows(stage)).map(({ values }) => values[0]),
+          ['4', '2', '1'],
         );
       }
     });

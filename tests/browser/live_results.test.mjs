@@ -11,7 +11,6 @@ import { until } from '../support/until.mjs';
 import { addsVote, entersMode, saves } from './room/editor.mjs';
 import { Desk, Phone, Stage } from './room/people.mjs';
 import { chartRows, outside } from './room/pictures.mjs';
-import { settle } from './room/settle.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
 const sample = () => JSON.parse(readFileSync(join(top, 'server/agendas/hebron-sample.json'), 'utf8'));
@@ -58,7 +57,6 @@ inEachEngine(
       await stage.page.eval(() => document.fonts.ready.then(() => true));
       voter.cast('weakness', { choice: agenda.items.find(({ id }) => id === 'weakness').options[0].id });
       await stage.sees('the line shows', () => !!document.querySelector('.need-name'));
-      await settle(stage.page);
       assert.deepEqual([(await chartRows(stage)).length, await outside(stage)], [4, []]);
     });
 

@@ -24,9 +24,13 @@ export async function outside(stage) {
   return (await stage.page.eval(readPage, { address: 'no address', is_fixed: true, changing: 'time' })).faults;
 }
 
-/** The chart's rows from first to last. `length` is the visible part of a bar and `size` that of the label, in pixels. */
-export const chartRows = (stage) =>
-  stage.page.eval(() =>
+/**
+ * The chart's rows from first to last, once the numbers have counted up. `length` is the visible part of a bar and `size` that of the
+ * label, in pixels.
+ */
+export async function chartRows(stage) {
+  await settle(stage.page);
+  return stage.page.eval(() =>
     [...document.querySelectorAll('.chart [data-option]')]
       .sort((a, b) => a.dataset.position - b.dataset.position)
       .map((row) => {
@@ -43,3 +47,4 @@ export const chartRows = (stage) =>
         };
       }),
   );
+}
