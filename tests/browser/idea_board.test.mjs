@@ -154,7 +154,11 @@ inEachEngine('the board', (place) => {
     await seesText(await Records.open(context, running), '.written-head', TITLE);
 
     async function asksToHide() {
-      await helper.click('[data-topic]:nth-child(2) [data-act="open-topic"]');
+      // WebKitGTK's overlay scroll bar takes the clicks on the outer half of this button.
+      const { x, y, width, height } = await helper.page.eval(() =>
+        document.querySelector('[data-topic]:nth-child(2) [data-act="open-topic"]').getBoundingClientRect().toJSON(),
+      );
+      await helper.page.clickAt(x + width / 4, y + height / 2);
       await helper.click('dialog[open] [data-act="sort-cover"]');
       await seesText(helper, 'body', 'a request to hide it was sent');
       await seesText(desk, '[data-hide-request]', agenda.items[1].title);

@@ -150,12 +150,13 @@ inEachEngine('the rules of a meeting', (place) => {
     room.forEach((voter, at) => voter.cast('board', { choice: board.options[at % 2].id }));
     await seesIn(stage, '[data-fact="quorum-needed"]', 'Quorum reached');
     await chair.act('close', { item: 'board' });
-    await desk.click(act('reveal'));
+    await desk.click(`.acts-main > ${act('reveal')}`);
     await seesIn(stage, 'p', 'Candidates tied: 2, seats left: 1');
-    await desk.click(act('carry'));
+    await desk.click(`.acts-main > ${act('carry')}`);
     await desk.seesTextIn('.acts-main > .button', 'Create the runoff');
     await desk.click('.acts-main > .button');
     await until('the runoff is added', async () => (await running.results()).items.length === 2);
+    await desk.seesTextIn('[data-pane="agenda"]', 'Runoff');
 
     for (const name of ['quick-question', 'method-motion']) await desk.click(act(name));
     await desk.fills(`dialog ${field('question')}`, 'Adjourn');

@@ -149,6 +149,7 @@ inEachEngine('receipts', (place) => {
   test('do not keep anyone from a vote that opens', async (t) => {
     const { desk, phone } = await voted(t, place);
     await desk.act('close', { item: 'one' });
+    await phone.seesView('closed');
     await phone.opensReceipts();
     await desk.act('open', { item: 'several' });
     await phone.seesVote(agenda().items.find(({ id }) => id === 'several').title.ar);

@@ -5,6 +5,7 @@ import { test } from 'node:test';
 
 import { agendaOf, poll } from '../support/agenda.mjs';
 import { Desk, Phone, Stage } from './room/people.mjs';
+import { errorsOf } from './room/skipped_checks.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
 const NAMES = ['Laboratory', 'School', 'Water'];
@@ -53,7 +54,7 @@ inEachEngine('Vote again', (place) => {
     await desk.presses('round');
     await desk.seesTextIn('[data-dialog="round"]', 'Ballots cast: 2');
     await desk.click('[data-act="again-options"]');
-    await desk.page.raw.locator('[data-field="new-options"]').fill('مدرسة\nمدرسة');
+    await desk.fills('[data-field="new-options"]', 'مدرسة\nمدرسة');
     await desk.click('[data-dialog="round"] [data-act="round-sure"]');
     await desk.sees('an English error that begins with Arabic text runs from left to right', () => {
       const text = document.querySelector('[data-dialog="round"] [role="alert"]:not(:empty)')?.firstChild;
@@ -65,7 +66,7 @@ inEachEngine('Vote again', (place) => {
       }
       return !!text && leftOf(text.data.indexOf('مدرسة')) < leftOf(text.data.indexOf('is on the list twice'));
     });
-    await desk.page.raw.locator('[data-field="new-options"]').fill([...NAMES, '٤- Insurance'].join('\n'));
+    await desk.fills('[data-field="new-options"]', [...NAMES, '٤- Insurance'].join('\n'));
     await desk.page.press('Escape');
     await desk.presses('round');
     await desk.click('[data-act="again-options"]');
@@ -82,7 +83,7 @@ inEachEngine('Vote again', (place) => {
     );
     assert.deepEqual([replaced.replaced_by, replaced.stands], [replacement.id, undefined]);
     assert.deepEqual(
-      [desk, stage, phone].flatMap(({ page }) => page.errors),
+      [desk, stage, phone].flatMap(({ page }) => errorsOf(page)),
       [],
     );
   });
@@ -97,7 +98,8 @@ inEachEngine('Vote again', (place) => {
     await Promise.all(room.map((voter) => voter.settled()));
     await desk.closes();
     await stage.showsCounts({ laboratory: 4, school: 1, water: 1 });
-    await desk.page.raw.getByRole('button', { name: 'Settle the tie' }).click();
+    await desk.seesTextIn('.acts-main > .button', 'Settle the tie');
+    await desk.click('.acts-main > .button');
     await desk.click('[data-act="adopt-all"]');
     await stage.seesTextIn('#wall', 'All tied options were adopted');
     await phone.seesTextIn('#status', 'All tied options were adopted');
