@@ -17,10 +17,13 @@ export function loadFont(lang) {
   asked = true;
   const later = window.requestIdleCallback ?? ((/** @type {() => void} */ run) => setTimeout(run, 200));
   const end = beginPending();
-  later(() => {
-    fetchFont(4); // nobody waits for it, so its pauses begin with seconds
-    end();
-  });
+  later(
+    () => {
+      fetchFont(4); // nobody waits for it, so its pauses begin with seconds
+      end();
+    },
+    { timeout: 1000 }, // a busy browser may never report idle time
+  );
 }
 
 /** Another font can break lines elsewhere. It has to wait if that would move an option. @param {FontFace} font */
