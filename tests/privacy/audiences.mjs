@@ -73,6 +73,16 @@ export class Audience {
   /** @param {World} world @param {{type: string}} message */
   say = (world, message) => world.ask(this.#lines.get(world).asker, message);
 
+  /**
+   * A tally has the previous result until a slow count finishes. The server then sends it again, but not to a watcher
+   * whose projector has moved on, so a watcher's results are compared only if they count the same number of ballots.
+   */
+  #isSameMoment(one, other) {
+    if (!other || one.entry !== other.entry) return false;
+    const counted = [one, other].map(({ result }) => result?.turnout?.counted);
+    return this.name !== 'watcher' || counted.includes(undefined) || counted[0] === counted[1];
+  }
+
   /** @param {World[]} worlds @returns {Probe[]} */
   socketProbes(worlds) {
     if (!credentialsOf(this.name, worlds[0]).hello) return [];
@@ -90,7 +100,7 @@ export class Audience {
       ),
       probe('pushed tallies', (world) => {
         const other = newest(worlds[1 - world.index]);
-        return [...newest(world)].filter(([subject, { entry }]) => other.get(subject)?.entry === entry).sort();
+        return [...newest(world)].filter(([subject, one]) => this.#isSameMoment(one, other.get(subject))).sort();
       }),
     ];
   }
