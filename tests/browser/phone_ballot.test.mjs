@@ -80,6 +80,19 @@ const ballotsIn = async (running) =>
 const seesResultsModule = (phone) =>
   phone.sees('the results module has come', () => !!document.querySelector('.position'));
 
+inEachEngine('a field for points', (place) => {
+  test('replaces its number with the typed one', async (t) => {
+    const { running } = await openVote(t, 'allocation'),
+      phone = await phoneAt(place, t, running),
+      field = '[data-option="lab"] input[data-points]';
+    for (const digit of ['5', '3']) {
+      await phone.click(field);
+      await phone.page.typeAtCursor(`${digit}\n`);
+      assert.equal(await phone.valueIn(field), digit);
+    }
+  });
+});
+
 inEachEngine(
   'a ballot with points',
   (place) => {

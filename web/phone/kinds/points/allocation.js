@@ -97,6 +97,7 @@ export const allocation = {
           enterkeyhint: 'done',
           'data-points': '',
           onfocus: () => input.select(),
+          onclick: () => setTimeout(() => input.select()), // WebKit clears the selection when the click ends
           oninput: () =>
             hand.touch((ballot, item) => {
               const touched = set(item, ballot, id, input.value);
