@@ -2,21 +2,22 @@
 
 /** The files of tests/browser, by subject. A file can have several. */
 export const SUBJECTS = {
-  start: `before_the_day beyond_the_room desktop_app first_run join_address main_job sample start_page
+  start: `before_the_day beyond_the_room desktop_app documented_hooks first_run join_address main_job sample start_page
     templates workspaces`,
   prepare: `before_the_day cards_console console_modes console_presenting console_settings console_survey deck_import first_run
     languages main_job meeting_rules prepare prepare_undo presenting templates`,
   present: `assistant carrying closing_by_hand console_modes console_presenting desk desk_rounds door ideas live_results main_job idea_board
-    chart_space moving_on paper_ballots presenting project_grid reasons_and_numbers refusal_causes remote_qr sample vote_again wall`,
+    chart_space documented_hooks moving_on paper_ballots presenting project_grid reasons_and_numbers refusal_causes remote_qr sample vote_again wall`,
   plan: 'console_follow_up plan plan_choices plan_mode plan_review project_grid stage_follow_up',
   phone: `audience_questions ballot_encryption card_voting category_board closing_by_hand killed kinds languages links main_job meaning
     networks own_ways partly_told parts phone_ballot phone_drafts phone_following phone_forms reasons_and_numbers receipts secrecy slide_images
-    survey_answering table_writing tablet voting writing`,
+    documented_hooks survey_answering table_writing tablet voting writing`,
   projector: `audience_questions category_board chart_images charts counting_up gliding ideas live_results main_job meaning
-    partly_told pictures plan reasons_and_numbers slide_images stage_follow_up stage_text tables templates wall`,
-  results: 'chart_images console_modes every_act main_job meaning idea_board result_notes secrecy sharing verify_now',
+    documented_hooks partly_told pictures plan reasons_and_numbers slide_images stage_follow_up stage_text tables templates wall`,
+  results:
+    'chart_images console_modes documented_hooks every_act main_job meaning idea_board result_notes secrecy sharing verify_now',
   verification: 'check check_cards compare every_act plan_choices receipts verify_now',
-  exports: 'every_voice main_job meaning plan plan_mode printed_result secrecy sharing take_home',
+  exports: 'documented_hooks every_voice main_job meaning plan plan_mode printed_result secrecy sharing take_home',
   plain: 'plain plain_layout',
   connections: 'answers beyond_the_room door join_address keys killed links networks',
   every_page: 'keys letters look notices old_browsers pages whole_workshop',
