@@ -5,8 +5,9 @@ import { test } from 'node:test';
 
 import { agendaOf, poll } from '../support/agenda.mjs';
 import { Desk } from './room/people.mjs';
+import { settle } from './room/settle.mjs';
 import { errorsOf } from './room/skipped_checks.mjs';
-import { inEachEngine, server, voters } from './room/suite.mjs';
+import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
 const LIVE = { results: 'live', batch: 1 };
 
@@ -70,3 +71,96 @@ inEachEngine('moving on', (place) => {
     assert.deepEqual(errorsOf(desk.page), []);
   });
 });
+
+/**
+ * The two clicks of a double click on the main button, with time between them for the console to change.
+ * @param {Desk} desk @param {string} act
+ * @param {() => Promise<string | void>} between waits for the effect of the first click. It may name the control that the second hits
+ */
+async function doubleClicksMain(desk, act, between) {
+  const { raw } = desk.page,
+    click = async (clickCount) => {
+      await raw.mouse.down({ clickCount });
+      await raw.mouse.up({ clickCount });
+      await settle(desk.page);
+    };
+  await raw.hover(`.acts-main [data-act="${act}"]`);
+  await click(1);
+  const target = await between();
+  if (target) await raw.hover(target);
+  await click(2);
+}
+
+inEachEngine(
+  'a double click on the main button',
+  (place) => {
+    const offers = (desk, act) =>
+      desk.sees(`${act} is offered`, (where) => !!document.querySelector(where), `.controls [data-act="${act}"]`);
+    /** The commands that the console has sent. */
+    function recordCommands(page) {
+      const commands = [];
+      page.raw.on('websocket', (socket) =>
+        socket.on('framesent', ({ payload }) => {
+          const message = JSON.parse(payload);
+          if (message.type === 'act') commands.push(message.do);
+        }),
+      );
+      return commands;
+    }
+
+    test('is one press at every step, and two separate clicks are two', async (t) => {
+      const running = await server(t, agendaOf(['first', 'last'].map((id) => poll(id, { decides: true })))),
+        people = await voters(t, running, Array(7).fill(null)),
+        desk = new Desk(await (await place.context(t)).page()),
+        commands = recordCommands(desk.page);
+      await desk.page.open(running.address('desk'));
+      /** @param {string} act @param {string} then what is offered after one press @param {string[]} sent by that press */
+      async function isOnePress(act, then, sent) {
+        await doubleClicksMain(desk, act, async () => void (await offers(desk, then)));
+        assert.deepEqual(commands.splice(0), sent, act);
+        await offers(desk, then);
+      }
+      /** @param {string} item */
+      async function allButOneVote(item) {
+        for (const voter of people.slice(1)) voter.cast(item, { choice: 'a' });
+        await Promise.all(people.map((voter) => voter.settled()));
+      }
+
+      await isOnePress('open', 'close', ['open']);
+      await allButOneVote('first');
+      await isOnePress('close', 'cancel-close', []);
+      await isOnePress('close', 'reveal', ['close']);
+      await isOnePress('reveal', 'next', ['reveal']);
+      await isOnePress('next', 'open', ['show']);
+
+      await pressesMain(desk, 'open');
+      await desk.seesStatus('open');
+      await allButOneVote('last');
+      await pressesMain(desk, 'close');
+      await pressesMain(desk, 'close');
+      await desk.seesStatus('closed');
+    });
+
+    test('does not press what the first click brings under the pointer', async (t) => {
+      const running = await server(
+          t,
+          agendaOf([poll('only', { ...LIVE, params: { majority: '1/2', majority_of: 'present' } })]),
+        ),
+        [voter] = await voters(t, running, [null]),
+        remote = await facilitator(t, running);
+      await remote.act('open', { item: 'only' });
+      voter.cast('only', { choice: 'a' });
+      await voter.settled();
+      const desk = await Desk.open(await place.context(t), running);
+
+      await doubleClicksMain(desk, 'close', async () => 'dialog [data-act="cancel"]');
+      assert.ok(await desk.page.eval(() => !!document.querySelector('dialog[open]')), 'the dialog is still open');
+      await desk.click('dialog [data-act="cancel"]');
+
+      await remote.act('close', { item: 'only', present: 1 });
+      await doubleClicksMain(desk, 'to-records', async () => '[data-act="mode-prepare"]');
+      assert.equal(await desk.page.eval(() => document.body.dataset.mode), 'results');
+    });
+  },
+  ['chromium'],
+);

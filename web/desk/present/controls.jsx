@@ -5,7 +5,7 @@ import { Button, Buttons, IconButton } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { Menu } from '../components/menu.jsx';
 import { paperActs } from '../paper/steps.js';
-import { isArmed, projectsOldRound, viewedRound } from '../state/ui.js';
+import { projectsOldRound, viewedRound } from '../state/ui.js';
 import { others, primary, reasonsActs, roundActs, toRecords } from './actions.js';
 import { Countdown } from './countdown.jsx';
 import { describePeople } from './people.js';
@@ -45,17 +45,11 @@ export function Controls({ item, offers_details }) {
     on: ui.details,
     run: () => desk.change({ details: !ui.details }),
   };
-  /** A double click on "Open voting" must not close the vote. @param {MouseEvent} event */
-  function ignoreDoubleClick(event) {
-    const is_main = event.target instanceof Element && event.target.closest('.button');
-    if (is_main && event.detail > 1 && item.status === 'open' && !isArmed(ui, item, desk.clock()))
-      event.stopPropagation();
-  }
   return (
     <div class="controls">
       {ui.timing && item.status === 'open' && <Countdown key={item.id} item={item} />}
       <p class="turnout-mini num">{describePeople(desk, item.kind === 'vote' ? item : null).line}</p>
-      <div class="acts-main" onClickCapture={ignoreDoubleClick}>
+      <div class="acts-main">
         {back && <IconButton {...back} icon="back" />}
         <Button {...withRound(primary(desk, item) ?? toRecords(desk))} />
         {forward && <IconButton {...forward} icon="next" />}

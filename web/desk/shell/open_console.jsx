@@ -17,6 +17,7 @@ import { createImageStore } from '../images/image_store.js';
 import { eraseDraftsAtClose } from '../paper/drafts.js';
 import { sendPlanDrafts } from '../plan/context.js';
 import { createEditor } from '../prepare/editor.js';
+import { ignoreDoubleClicksOnMainButton } from '../present/double_click.js';
 import { loadStockTexts, stockMessage } from '../editor/stock_texts.js';
 import { createQuestionList } from '../questions/question_list.js';
 import { createSimulation } from '../rehearsal/simulation.js';
@@ -203,6 +204,7 @@ export function openConsole({ root, code, key, i18n, storage, theme }) {
   }, TICK_MS);
   setInterval(() => socket.send({ type: PING, t: performance.now() }), PING_EVERY_MS);
   answerPresses(code, listenToKeys(desk));
+  ignoreDoubleClicksOnMainButton();
   watchFileDrops(desk);
   eraseDraftsAtClose(desk);
   draw();
