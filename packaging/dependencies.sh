@@ -10,7 +10,7 @@ library_packages=(emscripten) # 110 MB to fetch and 840 MB on the disk: all that
 basic_packages=(browser tzdata fonts-noto-core fonts-noto-color-emoji) # all that ./dev test adds
 test_packages=("${basic_packages[@]}" chromium-headless-shell chromium fonts-wqy-microhei
     postgresql openssl openssh-client curl iproute2 poppler-utils zbar-tools libxml2-utils python3-translate)
-browser_packages=(firefox-esr webkit2gtk-driver xvfb)
+browser_packages=(firefox-esr webkit2gtk-driver xvfb python3-gi gir1.2-webkit2-4.1)
 lint_packages=(shellcheck clang-format) # and tidy_package
 
 os_release=/etc/os-release
@@ -117,6 +117,8 @@ is_present() {
     xvfb) has_command Xvfb ;;
     postgresql) compgen -G "${SAWT_POSTGRES:-/usr/lib/postgresql/*/bin}/initdb" ;;
     python3-translate) /usr/bin/python3 -c 'import translate.storage' ;;
+    python3-gi) /usr/bin/python3 -c 'import gi' ;;
+    gir1.2-webkit2-4.1) has_file {'lib*','lib/*'}/girepository-1.0/WebKit2-4.1.typelib ;;
     nlohmann-json3-dev) has_cmake_package nlohmann_json ;;
     libcli11-dev) has_cmake_package CLI11 ;;
     libspdlog-dev) has_cmake_package spdlog ;;

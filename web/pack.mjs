@@ -22,7 +22,7 @@ import { CATALOGUE_FOLDER, catalogueFiles } from './build/catalogue_files.mjs';
 import { deskBundles, packagesOf } from './build/desk.mjs';
 import { assembly, depfile, table, writeIfChanged } from './build/embed.mjs';
 import { helpFiles } from './build/help.mjs';
-import { bundlePage, hashOf, withHashedNames } from './build/page.mjs';
+import { bundle, bundlePage, hashOf, withHashedNames } from './build/page.mjs';
 import { phoneFiles } from './build/phone.mjs';
 import { sources as wordSources } from './build/words.mjs';
 import { CATALOGUES, LANGS, checkCatalogues } from './words/books.js';
@@ -88,6 +88,21 @@ async function fontFiles() {
   return { files, hashedNames, sources: [...sources, licence] };
 }
 
+/** Maps the URL of each part of the font to a data URL with its bytes. */
+const fontDataUrls = (fontFiles) =>
+  new Map(
+    fontFiles
+      .filter(({ sameAs }) => sameAs)
+      .map(({ sameAs, plain }) => [`/${sameAs}`, `data:font/woff2;base64,${plain.toString('base64')}`]),
+  );
+
+/** shared/fonts.css with the font inside, for the HTML files of server/downloads/downloads.cpp. No URL leads to it. */
+async function exportFonts(fontFiles) {
+  const { text, sources } = await bundle(web, '@import "./shared/fonts.css";', 'css', 'records'),
+    plain = Buffer.from(withHashedNames(text, fontDataUrls(fontFiles)));
+  return { file: await packed('export/fonts.css', 'text/css; charset=utf-8', plain, rarelyUsed(plain)), sources };
+}
+
 /** The licences of the packages whose code is in the pages, as those ask for; the names are in the code itself. */
 async function licences(bundles) {
   const modules = join(web, 'node_modules');
@@ -136,11 +151,7 @@ function phonePage(files, lang, hashedNames) {
  * record and the count as WebAssembly (server/wasm/), gzip in base 64; without it the page counts once and checks no signature.
  */
 async function checkPage(library, fontFiles) {
-  const fonts = new Map(
-    fontFiles
-      .filter(({ sameAs }) => sameAs)
-      .map(({ sameAs, plain }) => [`/${sameAs}`, `data:font/woff2;base64,${plain.toString('base64')}`]),
-  );
+  const fonts = fontDataUrls(fontFiles);
   const coded = library ? gzipSync(readFileSync(library), { level: 9 }).toString('base64') : '';
   const { html, scriptHash, styleHash, sources } = await bundlePage(web, 'check', fonts, (text) =>
     text.replace('id="library">', () => `id="library">${coded}`),
@@ -239,6 +250,10 @@ const help = await helpFiles(web, fonts.hashedNames).catch((error) => fail(error
 sources.push(...help.sources);
 for (const { name, type, plain, styleHash } of help.files)
   late.push(await packed(name, type, plain, { ...rarelyUsed(plain), styleHash, scriptHash: styleHash && "'none'" }));
+
+const embeddedFonts = await exportFonts(fonts.files).catch((error) => fail(error.message));
+sources.push(...embeddedFonts.sources);
+late.push(embeddedFonts.file);
 
 // For server/hall/sample.cpp. No address leads to them.
 for (const [name, file] of Object.entries(SAMPLE_FILES)) {

@@ -122,16 +122,8 @@ boost::system::error_code write_csv(const entry_pass& entries, char separator, p
 
 // The font that the pages have, so that the report looks the same years later and without this server.
 std::string font_faces() {
-    std::string rules;
-    for (const char* name : {"fonts/cairo-latin-ext.woff2", "fonts/cairo-latin.woff2", "fonts/cairo-arabic.woff2"})
-        if (const net::page* font = net::find_page(name)) {
-            const auto* bytes = reinterpret_cast<const std::uint8_t*>(font->plain.data());
-            rules +=
-                "@font-face{font-family:cairo;font-weight:200 1000;unicode-range:U+0-6EF,U+6FA-FFFF;"
-                "src:url(data:font/woff2;base64," +
-                to_base64({bytes, font->plain.size()}) + ") format(\"woff2\")}";
-        }
-    return rules;
+    const net::page* rules = net::find_page("export/fonts.css");
+    return rules ? std::string(rules->plain) : "";
 }
 
 // If the participant list is damaged, the files show card numbers.

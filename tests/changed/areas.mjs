@@ -15,9 +15,10 @@ export const SUBJECTS = {
   projector: `audience_questions category_board chart_images charts counting_up gliding ideas live_results main_job meaning
     documented_hooks partly_told pictures plan reasons_and_numbers slide_images stage_follow_up stage_text tables templates wall`,
   results:
-    'chart_images console_modes documented_hooks every_act main_job meaning idea_board result_notes secrecy sharing verify_now',
+    'chart_images console_modes documented_hooks every_act main_job meaning idea_board print_fonts result_notes secrecy sharing verify_now',
   verification: 'check check_cards compare every_act plan_choices receipts verify_now',
-  exports: 'documented_hooks every_voice main_job meaning plan plan_mode printed_result secrecy sharing take_home',
+  exports:
+    'documented_hooks every_voice main_job meaning plan plan_mode print_fonts printed_result secrecy sharing take_home',
   plain: 'plain plain_layout',
   connections: 'answers beyond_the_room door join_address keys killed links networks',
   every_page: 'keys letters look notices old_browsers pages whole_workshop',

@@ -7,6 +7,7 @@ import { el, setAttr, setShown, setText, setWords } from '../shared/dom.js';
 import { setIcon } from '../shared/icons.js';
 import { markElement } from '../shared/mark.js';
 import { inDigits } from '../shared/numbers.js';
+import { printPage } from '../shared/print.js';
 import { nameTab } from '../shared/tab.js';
 import { hasCheckCodes } from '../shared/purpose.js';
 import { showSampleLabel } from '../shared/sample_label.js';
@@ -68,7 +69,7 @@ export function createPage({ i18n, theme, downloads, checker }) {
         { class: 'head-end screen-only' },
         languageSelect(i18n),
         dark,
-        el('button', { type: 'button', class: 'button', 'data-act': 'print', onclick: () => print() }, i18n.t('print')),
+        el('button', { type: 'button', class: 'button', 'data-act': 'print', onclick: printPage }, i18n.t('print')),
       ),
     ),
     el(

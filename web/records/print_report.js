@@ -1,5 +1,7 @@
 // Shows a report in a frame, and opens the browser's print dialog for it, where it can be saved as a PDF.
 
+import { loadPrintFonts } from '../shared/print.js';
+
 /** @type {HTMLIFrameElement | undefined} */
 let frame;
 
@@ -30,7 +32,7 @@ export async function printReport(html, name) {
   frame = Object.assign(document.createElement('iframe'), { inert: true, className: 'visually-hidden', title: name });
   frame.dataset.part = 'printed-report';
   const view = await showInFrame(frame, html, document.body);
-  await view.document.fonts.load('1em cairo', 'aع').catch(() => {});
+  await loadPrintFonts(view.document);
   // Chromium names the file after the outer page.
   const { title } = document;
   document.title = view.document.title = name;

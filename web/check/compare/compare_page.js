@@ -1,6 +1,7 @@
 // The page that compares workshops: the list of files with their trust anchors, and the comparison.
 
 import { el, keyed, setAttr, setShown, setText } from '../../shared/dom.js';
+import { printPage } from '../../shared/print.js';
 import { saveFile } from '../../shared/save_file.js';
 import { createFileDrop } from '../file_drop.js';
 import { pageHeader } from '../page_header.js';
@@ -88,7 +89,7 @@ export function createComparePage({ i18n, theme, comparison }) {
     actions = el(
       'p',
       { class: 'row screen-only' },
-      smallButton('print', i18n.t('compare_print'), () => window.print()),
+      smallButton('print', i18n.t('compare_print'), printPage),
       smallButton('csv', i18n.t('compare_csv'), () => {
         const { columns, matches } = comparison.state;
         save(comparisonCsv(i18n, columns, themesOf(columns, matches)), 'text/csv', 'sawt-comparison.csv');

@@ -3,7 +3,8 @@
 import { render } from 'preact';
 import { hasBegun } from '../../shared/current_round.js';
 import { inDigits } from '../../shared/numbers.js';
-import { loadPrintFonts, printPages } from '../components/printout.jsx';
+import { loadPrintFonts } from '../../shared/print.js';
+import { printPages } from '../components/printout.jsx';
 import { stockMessage } from '../editor/stock_texts.js';
 import { limitsOf } from './marks.js';
 import { groupsOn } from './rounds.js';
@@ -124,7 +125,7 @@ export async function printBallots(desk, votes, { lang, rows, spares, boxes, wit
     boxes,
     groups: with_groups ? groups : [],
   }));
-  await loadPrintFonts();
+  await loadPrintFonts(document);
   const pages = [...votes.map((item) => sheetOf(desk.state, item, wording)), ...spare_sheets].map((sheet) => {
     const ballot = () => <Ballot sheet={sheet} heading={heading} rows={rows} wording={wording} />,
       is_half = fitsIn(ballot(), 'half'),
