@@ -50,6 +50,11 @@ struct notice {
 std::vector<notice> notices_of(
     const workshop& state, const item_state& vote, const vote_round& round, notice_audience reader);
 
+// The sentences of the one line that sums up the annulled votes before this round; empty if there are none. Screens and
+// short documents print it in place of the notices that it covers. Any audience may read it.
+std::vector<notice> history_line_of(const workshop& state, const item_state& vote, const vote_round& round);
+bool is_covered_by_history_line(const notice& what);
+
 // An element of a round's `notices` in the protocol.
 nlohmann::json to_json(const notice& what);
 

@@ -19,7 +19,8 @@ struct workshop_attendance {
     attendance_basis basis = attendance_basis::devices;
 
     // What the log records, whatever the head count: one for each phone or each card that was claimed or checked in,
-    // and for the shared tablet as many as used it in its busiest vote. At least the ballots of any round.
+    // and for the shared tablet as many as used it in its busiest vote. At least the ballots of any round that counts.
+    // Phones that joined after the last vote are left out.
     std::uint64_t recorded = 0;
     std::map<std::string, std::uint64_t, std::less<>> by_group{};  // adds up to `recorded`; "" for no group
 

@@ -167,6 +167,7 @@ struct plan_notices {
     std::string item;
     local_text title;
     std::vector<notice> notices;
+    std::vector<notice> history_line{};
 };
 
 // What tomorrow's telephone calls are about.

@@ -62,6 +62,9 @@ struct round_result {
 
     // The round's members and quorum, which may be the meeting's. If absent, the vote's own apply.
     std::optional<electorate> entitled{};
+
+    // The round is not closed, or was annulled before anyone said how many were present. Set by shown_content.
+    bool lacks_number_present = false;
 };
 
 // The ballots of one round as they stood at some moment, to be counted while the workshop goes on, on any thread. Never
@@ -214,6 +217,8 @@ struct vote_round {
     people_by_group groups_at_close{};
 
     std::set<std::string> withheld_totals{};  // of a number question, before its answers changed; each as JSON
+
+    entry_number closed = 0;  // the entry that closed it last
 };
 
 // A wording that was changed when people had voted already: they had read the old one.
@@ -233,7 +238,7 @@ struct item_state {
     item plan;
     bool shown = false;               // has been on the stage or open, so voters know of it
     bool settled = false;             // voting under its id was open at some time, so its secrecy stays
-    std::vector<vote_round> rounds;   // of a vote: at least one; the last is current
+    std::vector<vote_round> rounds;   // of a vote: at least one; see `current`
     std::optional<utc_seconds> ends;  // of a countdown
     bool close_at_zero = false;
     round_number named = 0;  // the round that stands because the facilitator said so; 0 where nothing was said
@@ -389,6 +394,9 @@ public:
     const std::map<std::string, std::uint64_t, std::less<>>& tablet_voters() const { return tablet_voters_; }
 
     const question_board& questions() const { return questions_; }
+
+    // The last entry in which a participant asked or upvoted a question; 0 for none.
+    entry_number last_audience_entry() const { return last_audience_entry_; }
 
     // The history of the plan, which plan_at (plan.hpp) reads. Versions and reports are in order of number.
     const plan_register& plan_history() const { return register_; }
@@ -552,6 +560,7 @@ private:
     std::map<std::string, std::uint64_t, std::less<>> tablet_voters_;
     group_order order_;
     question_board questions_;
+    entry_number last_audience_entry_ = 0;
     plan_register register_;
     card_registry cards_;
     head_count_record head_count_;

@@ -56,6 +56,13 @@ json round_view(const visible_round& round) {
     return view;
 }
 
+void add_history(const visible_round& round, json& view) {
+    for (const notice& sentence : round.history_line()) view["history"].push_back(to_json(sentence).at("message"));
+    for (const disclosure::earlier_round& one : round.earlier())
+        view["earlier"].push_back({{"item", one.item}, {"round", one.round}, {"same_question", one.has_same_question},
+            {"added", one.added_options}});
+}
+
 json options_view(const visible_item& vote) {
     json options = json::array();
     for (const disclosure::visible_option& one : vote.options()) {
@@ -249,6 +256,8 @@ json item_view(const visible_item& it) {
         if (described.is_official) rounds.back()["official"] = true;
         if (described.has_totals) rounds.back()["totals"] = true;
         if (described.is_public) rounds.back()["public"] = true;
+        if (described.is_numbered) rounds.back()["numbered"] = true;
+        add_history(round, rounds.back());
         if (const auto* hands = round.hands(); hands != nullptr && !hands->empty()) rounds.back()["hands"] = *hands;
         if (const auto merged = round.merged_ideas(); !merged.empty()) rounds.back()["stacks"] = merged;
         if (round.paper() != paper_mode::none) rounds.back()["paper"] = to_text(round.paper());

@@ -1,6 +1,8 @@
 #include "server/disclosure/round_description.hpp"
 
 #include "server/disclosure/rules.hpp"
+#include "server/record/results/counted_rounds.hpp"
+#include "server/record/results/round_wording.hpp"
 
 #include <sawt/verdict.hpp>
 
@@ -20,7 +22,20 @@ round_description describe_round(const item_state& vote, const vote_round& round
     const bool has_content = round.ballots_told() > 0 || !round.flip_chart.empty();
     return {round.number, &round == &vote.current(), &round == vote.standing(),
         round.status == item_status::closed && has_content && !round.is_opening() && round.withheld_under == 0,
-        round.revealed && sees_results(audience::everyone, vote, round)};
+        round.revealed && sees_results(audience::everyone, vote, round), needs_round_number(vote, round)};
+}
+
+std::vector<earlier_round> earlier_rounds(const workshop& state, const item_state& vote, const vote_round& round) {
+    std::vector<earlier_round> all;
+    for (const auto& [old, other] : discarded_rounds(state, vote, round)) {
+        const item asked = vote_as_worded_in(state, *old, *other);
+        earlier_round one{asked.id, other->number, asked.title == vote.plan.title && asked.method == vote.plan.method};
+        for (const std::string& id : vote.plan.option_ids)
+            if (std::find(asked.option_ids.begin(), asked.option_ids.end(), id) == asked.option_ids.end())
+                one.added_options.push_back(id);
+        all.push_back(std::move(one));
+    }
+    return all;
 }
 
 const vote_round& reported_round(const item_state& vote) {

@@ -75,6 +75,8 @@ public:
     round_attendance attendance() const { return attendance_in(*state_, *item_, *round_); }
     std::optional<closing_advice> closing() const;  // for the staff, until the round closes
     std::vector<notice> notices() const;
+    std::vector<earlier_round> earlier() const { return earlier_rounds(*state_, *item_, *round_); }
+    std::vector<notice> history_line() const { return history_line_of(*state_, *item_, *round_); }
 
     // The ids of the working groups' projects that the room has voted on, such as "3-1", each with the group's own id.
     std::map<std::string, std::uint64_t> projects_voted_on() const;

@@ -4,6 +4,7 @@
 #include "server/disclosure/sensitive_sums.hpp"
 #include "server/record/plan/reviews.hpp"
 #include "server/record/plan/totals.hpp"
+#include "server/record/results/counted_rounds.hpp"
 #include "server/record/results/current_attendance.hpp"
 #include "server/record/results/round_filter.hpp"
 
@@ -27,6 +28,7 @@ const picture_ref* next_picture(const workshop& state) {
 void add_position(const workshop& state, projector_state& shown) {
     std::string_view deck;
     for (const auto& it : state.items()) {
+        if (state.replacement_of(it->plan.id) != nullptr) continue;
         if (deck.empty() || it->plan.deck != deck) ++shown.positions;
         deck = it->plan.deck;
         if (it->plan.id == shown.item) shown.position = shown.positions;
@@ -284,13 +286,10 @@ local_text visible_workshop::with_translations(local_text text) const {
 
 std::optional<plan_heading> visible_workshop::published_plan() const {
     if (!state_->stage().has_told_plan) return std::nullopt;
-    utc_seconds held = 0;
-    for (const auto& it : state_->items())
-        for (const vote_round& round : it->rounds)
-            if (round.opened != 0 && (held == 0 || round.opened_at < held)) held = round.opened_at;
     workshop_attendance attendance = attendance_of(*state_);
     attendance.by_group.clear();  // small groups are not merged in it
-    return plan_heading{state_->plan().paper, held, std::move(attendance), &state_->plan().translations};
+    return plan_heading{
+        state_->plan().paper, meeting_times_of(*state_).began, std::move(attendance), &state_->plan().translations};
 }
 
 }  // namespace sawt::disclosure

@@ -1,5 +1,7 @@
 #include "server/hall/workshop_activity.hpp"
 
+#include "server/record/results/counted_rounds.hpp"
+
 #include <algorithm>
 
 #include <sawt/participation.hpp>
@@ -10,6 +12,7 @@ workshop_activity activity_of(const workshop& state) {
     workshop_activity all;
     all.participants = attendance_of(state).people;
     all.has_group_work = !state.plan_history().added_projects.empty();
+    const utc_seconds began = meeting_times_of(state).began;
     const auto makes_projects = [](const item& vote) {
         return is_by_tables(vote) ||
             std::ranges::any_of(vote.options, [](const option& one) { return !one.objective.empty(); });
@@ -21,7 +24,7 @@ workshop_activity activity_of(const workshop& state) {
             all.has_group_work =
                 all.has_group_work || (round.status == item_status::closed && makes_projects(it->plan));
             if (!round.has_ballots()) continue;
-            if (all.held_at == 0 || round.opened_at < all.held_at) all.held_at = round.opened_at;
+            all.held_at = began;
             all.last_close_at = std::max(all.last_close_at, round.closed_at);
         }
     all.has_group_work = all.has_group_work && state.plan().review_of.code.empty();

@@ -35,7 +35,11 @@ export const NOT_DISPLAYED = {
   // For the ballot and the plan.
   option: names('detail answers objective image from'),
   // For the console's controls.
-  record: names('seen reopened edited hands piles voted_on flip_chart opened limits official totals public'),
+  record: names(
+    'seen reopened edited hands piles voted_on flip_chart opened limits official totals public',
+    // For screens. The results page prints the notices that the history line sums up.
+    'numbered history earlier',
+  ),
   // The message's envelope, progress while a vote is open, and the round that the projector compares.
   tally: names('type item entry whole since needs compare'),
 };

@@ -63,6 +63,8 @@ void tell_majority(const facts& f, telling& t, const majority_rule& required) {
     const rational total = majority_total(required.base, f.cast(), f.result().entitled.value_or(f.what().entitled));
     const sentence share = required.is_inclusive ? at_least_share(*required.share) : more_than(*required.share);
     const argument part{"part", enumeration{enumeration::joint::all, {share}}}, people{"n", total};
+    if (required.base == majority_base::present && f.result().lacks_number_present)
+        return t.how.push_back({say::majority_of_uncounted, {part}});
     const say of_people = required.base == majority_base::present ? say::majority_of_present : say::majority_of_members;
     const sentence rule = required.base == majority_base::cast ? sentence{say::majority_needed, {part}}
                                                                : sentence{of_people, {part, people}};

@@ -192,6 +192,7 @@ void later_wording::apply_to(strategy_plan& plan) const {
     for (plan_notices& vote : plan.notices) {
         apply_to(vote.title);
         for (notice& one : vote.notices) apply_to(one);
+        for (notice& one : vote.history_line) apply_to(one);
     }
     for (const std::string& wording : hidden_)
         std::erase_if(

@@ -52,6 +52,12 @@ inline constexpr kind
     option_people       {"option-people",       "notice_option_people",       documents, details},
     repeated            {"repeated",            "notice_repeated",            documents, details},
     translated          {"translated",          "notice_translated",          documents, details};
+
+// The sentences of the history line.
+inline constexpr kind
+    earlier_vote        {"history",             "notice_earlier_vote",        room,      beside},
+    earlier_votes       {"history",             "notice_earlier_votes",       room,      beside},
+    earlier_reason      {"history",             "notice_earlier_reason",      room,      beside};
 // clang-format on
 
 }  // namespace sawt::notice_kinds

@@ -1,7 +1,9 @@
 #include <sawt/notice.hpp>
 
 #include "server/record/results/annulled_verdict.hpp"
+#include "server/record/results/counted_rounds.hpp"
 #include "server/record/results/notice_kinds.hpp"
+#include "server/record/results/round_wording.hpp"
 #include "server/record/results/plan_projects.hpp"
 #include "server/record/state/hidden_text.hpp"
 #include "server/record/state/spelling.hpp"
@@ -20,32 +22,6 @@ namespace sawt {
 namespace {
 
 namespace kinds = notice_kinds;
-
-struct replaced_wording {
-    std::string before, after;
-    bool is_translation;
-};
-
-// A translation that was only added replaces no wording.
-std::vector<replaced_wording> replaced_wordings(const amendment& edit, const std::string& first_language) {
-    std::vector<replaced_wording> all;
-    const bool has_original = std::any_of(edit.before.by_language.begin(), edit.before.by_language.end(),
-        [&](const auto& one) { return one.first == first_language; });
-    const auto& now = edit.after.by_language;
-    for (const auto& [language, text] : edit.before.by_language) {
-        const auto is_kept = [&old = text](const auto& one) { return one.second == old; };
-        const auto is_successor = [&code = language](
-                                      const auto& one) { return one.first == code || one.first.empty(); };
-        if (std::any_of(now.begin(), now.end(), is_kept)) continue;
-        if (!language.empty() && std::none_of(now.begin(), now.end(), is_successor)) continue;
-        const auto corrected = std::find_if(now.begin(), now.end(),
-            [&old = text](const auto& one) { return differs_only_in_spelling(old, one.second); });
-        const bool follows_spelling = language.empty() && corrected != now.end();
-        all.push_back({text, follows_spelling ? corrected->second : std::string(edit.after.in(language)),
-            has_original && language != first_language});
-    }
-    return all;
-}
 
 // Whether an earlier edit introduced the wording, with voting closed from then until this edit.
 bool is_unseen_by_voters(const std::string& wording, const amendment& edit, const std::vector<amendment>& all) {
@@ -73,6 +49,29 @@ bool changes_translation(const amendment& edit, std::string_view first_language)
             return one.first != first_language &&
                 std::none_of(old.begin(), old.end(), [&](const auto& before) { return before.second == one.second; });
         });
+}
+
+// The reason for annulling such a vote was typed by the facilitator, and belongs beside its result.
+bool is_formal_vote(const item& vote, const vote_round& round) {
+    return !vote.in_favour.empty() || vote.role == item_role::election || round.box->entitled().quorum ||
+        required_majority(vote);
+}
+
+// A replacement may give an unchanged option another id.
+bool adopt_the_same(const item& vote, const verdict& decided, const item& other_vote, const verdict& other_decided) {
+    const auto is_adopted_by_other = [&](const option& one) {
+        const auto& ids = other_vote.option_ids;
+        if (std::find(ids.begin(), ids.end(), one.id) != ids.end()) return other_decided.adopts(one.id);
+        return std::any_of(other_vote.options.begin(), other_vote.options.end(),
+            [&](const option& other) { return other.text == one.text && other_decided.adopts(other.id); });
+    };
+    return decided.options.size() == other_decided.options.size() &&
+        std::all_of(vote.options.begin(), vote.options.end(),
+            [&](const option& one) { return !decided.adopts(one.id) || is_adopted_by_other(one); });
+}
+
+notice notice_from(const kinds::kind& kind, decltype(notice::arguments) arguments, std::string option = {}) {
+    return {kind.name, kind.prominence, kind.message, std::move(arguments), std::move(option)};
 }
 
 // People by option, together with weighted totals, must not tell more about small groups than their merged result does.
@@ -114,7 +113,7 @@ public:
         add_wordings();
         if (round_.was_reopened)
             add(is_closed() && round_.has_other_winners ? kinds::reopening_decided : kinds::reopened);
-        if (reader_ == notice_audience::documents && official == &round_) add_from_count(count_of(round_));
+        if (reader_ == notice_audience::documents && official == &round_) add_from_count(count_of(it_, round_));
         std::stable_partition(
             list_.begin(), list_.end(), [](const notice& one) { return one.prominence == notice_prominence::beside; });
         return std::move(list_);
@@ -122,8 +121,7 @@ public:
 
 private:
     void add(const kinds::kind& kind, decltype(notice::arguments) arguments = {}, std::string option = {}) {
-        if (kind.audience <= reader_)
-            list_.push_back({kind.name, kind.prominence, kind.message, std::move(arguments), std::move(option)});
+        if (kind.audience <= reader_) list_.push_back(notice_from(kind, std::move(arguments), std::move(option)));
     }
 
     bool is_closed() const { return round_.status == item_status::closed; }
@@ -136,9 +134,10 @@ private:
                 std::any_of(weights.begin(), weights.end(), [](const auto& one) { return one.second != 1; }));
     }
 
-    held_vote count_of(const vote_round& round) const {
-        held_vote result{&it_, &round, shown_content(vote_, round, state_.count(it_, round)), {}};
-        result.decided = verdict_on(vote_, round, result.counted);
+    // The verdict ignores an annulment of the round.
+    held_vote count_of(const item_state& vote, const vote_round& round) const {
+        held_vote result{&vote, &round, shown_content(vote.plan, round, state_.count(vote, round)), {}};
+        result.decided = verdict_without_annulment(vote.plan, round, result.counted);
         return result;
     }
 
@@ -156,26 +155,13 @@ private:
 
     // Whoever reads the result that counts also learns of each one that was set aside for it.
     void add_discarded_results() {
-        if (!round_.annulled.empty() || (&round_ != &it_.now() && &round_ != it_.standing())) return;
-        for (const item_state* old = state_.find(it_.replaces); old != nullptr; old = state_.find(old->replaces))
-            for (const vote_round& other : old->rounds)
-                if (other.has_ballots())
-                    add(kinds::replaced_vote, {{"why", other.annulled}, {"n", other.ballots_told()}});
-        for (const vote_round& other : it_.rounds)
-            if (!other.annulled.empty() && other.has_ballots()) add(kinds::annulled_other, annulment_of(other));
-    }
-
-    static decltype(notice::arguments) annulment_of(const vote_round& round) {
-        return {{"a", std::uint64_t{round.number}}, {"why", round.annulled}, {"n", round.ballots_told()}};
-    }
-
-    // This notice repeats the general one about that round, and takes its place.
-    void add_annulled_result(const vote_round& other) {
-        std::erase_if(list_, [&](const notice& one) {
-            return one.kind == kinds::annulled_other.name &&
-                std::get<std::uint64_t>(one.arguments.front().second) == other.number;
-        });
-        add(kinds::annulled_result, annulment_of(other));
+        for (const auto& [vote, other] : discarded_rounds(state_, it_, round_)) {
+            if (vote == &it_)
+                add(kinds::annulled_other,
+                    {{"a", std::uint64_t{other->number}}, {"why", other->annulled}, {"n", other->ballots_told()}});
+            else
+                add(kinds::replaced_vote, {{"why", other->annulled}, {"n", other->ballots_told()}});
+        }
     }
 
     void add_paper() {
@@ -233,6 +219,7 @@ private:
         if (is_weighted() && may_count_people(vote_, result.counted, state_.plan().rules.group_limit))
             add_people(result);
         if (!decides(vote_)) return;
+        add_discarded_outcomes(result.decided);
         add_other_rounds(result.decided);
         if (const auto& choice = result.decided.tie_break; choice && choice->chosen.size() > choice->places) {
             const std::uint64_t adopted = result.decided.options.size(), added = choice->chosen.size() - choice->places;
@@ -260,30 +247,27 @@ private:
         add(kinds::motion_people, {{"a", people[in_favour].second}, {"b", people[1 - in_favour].second}});
     }
 
+    // A round with fewer than half as many ballots says little about the room.
+    void add_discarded_outcomes(const verdict& decided) {
+        for (const auto& [vote, other] : discarded_rounds(state_, it_, round_)) {
+            if (2 * other->ballots_told() < round_.ballots_told() || !decides(vote->plan)) continue;
+            const verdict outcome = count_of(*vote, *other).decided;
+            const bool is_unknown = outcome.is == verdict::kind::no_quorum || outcome.is == verdict::kind::withheld;
+            if (!is_unknown && !adopt_the_same(vote_, decided, vote->plan, outcome))
+                add(kinds::annulled_result,
+                    {{"a", std::uint64_t{other->number}}, {"why", other->annulled}, {"n", other->ballots_told()}});
+        }
+    }
+
     void add_other_rounds(const verdict& decided) {
-        const std::uint64_t official = round_.number;
-        bool is_repeated = false, differs = false, annulled_differs = false;
+        bool is_repeated = false, differs = false;
         for (const vote_round& other : it_.rounds) {
             if (&other == &round_ || !other.has_ballots() || other.status != item_status::closed) continue;
             is_repeated = true;
-            const verdict outcome = verdict_without_annulment(vote_, other, count_of(other).counted);
-            const bool is_incomplete = round_.paper == paper_mode::only || outcome.is == verdict::kind::no_quorum ||
-                outcome.is == verdict::kind::withheld;
-            if (!other.annulled.empty() && is_incomplete) continue;
-            const auto& adopted = outcome.options;
-            if (std::is_permutation(adopted.begin(), adopted.end(), decided.options.begin(), decided.options.end()))
-                continue;
-            if (other.annulled.empty()) {
+            if (other.annulled.empty() && !adopt_the_same(vote_, decided, vote_, count_of(it_, other).decided))
                 differs = true;
-            } else {
-                annulled_differs = true;
-                add_annulled_result(other);
-            }
         }
-        if (differs)
-            add(kinds::other_result, {{"n", official}});
-        else if (is_repeated && !annulled_differs)
-            add(kinds::repeated, {{"n", official}});
+        if (is_repeated) add(differs ? kinds::other_result : kinds::repeated, {{"n", std::uint64_t{round_.number}}});
     }
 
     // Whether a project that it selected was on the ballot of a budget too.
@@ -326,6 +310,28 @@ struct argument_json {
 std::vector<notice> notices_of(
     const workshop& state, const item_state& vote, const vote_round& round, notice_audience reader) {
     return notice_list(state, vote, round, reader).make();
+}
+
+std::vector<notice> history_line_of(const workshop& state, const item_state& vote, const vote_round& round) {
+    const std::vector<round_of_vote> discarded = discarded_rounds(state, vote, round);
+    if (discarded.empty()) return {};
+    std::uint64_t ballots = 0;
+    std::vector<local_text> reasons;
+    for (const auto& [old, other] : discarded) {
+        ballots += other->ballots_told();
+        const bool is_formal = is_formal_vote(vote.plan, round) || is_formal_vote(old->plan, *other);
+        if (is_formal && std::find(reasons.begin(), reasons.end(), other->annulled) == reasons.end())
+            reasons.push_back(other->annulled);
+    }
+    std::vector<notice> line{discarded.size() == 1
+            ? notice_from(kinds::earlier_vote, {{"n", ballots}})
+            : notice_from(kinds::earlier_votes, {{"a", std::uint64_t{discarded.size()}}, {"n", ballots}})};
+    for (local_text& reason : reasons) line.push_back(notice_from(kinds::earlier_reason, {{"why", std::move(reason)}}));
+    return line;
+}
+
+bool is_covered_by_history_line(const notice& what) {
+    return what.kind == kinds::annulled_other.name || what.kind == kinds::replaced_vote.name;
 }
 
 nlohmann::json to_json(const notice& what) {

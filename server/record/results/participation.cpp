@@ -1,5 +1,6 @@
 #include <sawt/participation.hpp>
 
+#include "server/record/results/counted_rounds.hpp"
 #include "server/record/results/current_attendance.hpp"
 
 #include <sawt/verdict.hpp>
@@ -12,6 +13,32 @@ namespace sawt {
 namespace {
 
 using group_sizes = std::map<std::string, std::uint64_t, std::less<>>;
+
+using round_list = std::vector<round_of_vote>;
+
+round_list all_rounds(const workshop& state) {
+    round_list all;
+    for (const auto& it : state.items())
+        for (const vote_round& round : it->rounds) all.push_back({it.get(), &round});
+    return all;
+}
+
+// The devices that joined after everything was over, by group. The log does not link a question to a device, so every
+// device that joined before the last question or upvote took part.
+group_sizes later_visitors(const workshop& state) {
+    group_sizes visitors;
+    entry_number end = state.last_audience_entry();
+    bool has_result = false;
+    for (const auto& [vote, round] : all_rounds(state)) {
+        if (round->status == item_status::open) return visitors;
+        if (counts(*round) || round->has_ballots()) end = std::max(end, round->closed);
+        has_result = has_result || counts(*round);
+    }
+    if (!has_result || state.has_cards()) return visitors;
+    for (const auto& [pseudonym, one] : state.participants())
+        if (one.came > end && !one.on_tablet && !one.has_lost_card) ++visitors[one.group];
+    return visitors;
+}
 
 // In such a round the tablet stands in for the phones, so its users may have been counted already.
 bool replaces_phones(const vote_round& round, std::uint64_t on_phones) {
@@ -34,33 +61,30 @@ void raise_attendance(workshop_attendance& all, std::uint64_t people, const grou
 }
 
 // A paper names nobody, so only a round with more ballots than there are people shows that more took part.
-void add_paper_voters(const workshop& state, std::uint64_t on_phones, workshop_attendance& all) {
-    for (const auto& it : state.items())
-        for (const vote_round& round : it->rounds) {
-            const bool has_paper = round.papers > 0 || round.paper == paper_mode::only;
-            if (is_by_tables(it->plan) || (has_paper && !round.annulled.empty())) continue;
-            if (!has_paper && (state.has_cards() || !replaces_phones(round, on_phones))) continue;
-            const channels by = round.by_channel();
-            // Whoever wrote ideas on a phone before the change to paper may have written more since.
-            const std::uint64_t people = by.paper + by.tablet + (round.paper == paper_mode::only ? 0 : by.phone);
-            if (has_paper && people > all.recorded && !state.has_cards())
-                all.basis = attendance_basis::devices_and_paper;
-            raise_attendance(all, people, round.voted);
-        }
+void add_paper_voters(
+    const workshop& state, const round_list& rounds, std::uint64_t on_phones, workshop_attendance& all) {
+    for (const auto& [vote, round] : rounds) {
+        const bool has_paper = round->papers > 0 || round->paper == paper_mode::only;
+        if (is_by_tables(vote->plan) || (has_paper && !round->annulled.empty())) continue;
+        if (!has_paper && (state.has_cards() || !replaces_phones(*round, on_phones))) continue;
+        const channels by = round->by_channel();
+        // Whoever wrote ideas on a phone before the change to paper may have written more since.
+        const std::uint64_t people = by.paper + by.tablet + (round->paper == paper_mode::only ? 0 : by.phone);
+        if (has_paper && people > all.recorded && !state.has_cards()) all.basis = attendance_basis::devices_and_paper;
+        raise_attendance(all, people, round->voted);
+    }
 }
 
 // The tablet gives each use a new identity, so only the ballots of one round are known to be of different people.
-group_sizes busiest_tablet_use(const workshop& state, std::uint64_t on_phones) {
+group_sizes busiest_tablet_use(const round_list& rounds, std::uint64_t on_phones) {
     group_sizes most;
-    for (const auto& it : state.items()) {
-        if (is_by_tables(it->plan) || it->plan.ballots == secrecy::secret) continue;
-        for (const vote_round& round : it->rounds) {
-            if (replaces_phones(round, on_phones)) continue;
-            group_sizes in_round;
-            for (const std::string& voter : round.on_tablet)
-                if (const auto kept = round.ballots.find(voter)) ++in_round[std::string(kept->group)];
-            for (const auto& [group, people] : in_round) most[group] = std::max(most[group], people);
-        }
+    for (const auto& [vote, round] : rounds) {
+        if (is_by_tables(vote->plan) || vote->plan.ballots == secrecy::secret) continue;
+        if (replaces_phones(*round, on_phones)) continue;
+        group_sizes in_round;
+        for (const std::string& voter : round->on_tablet)
+            if (const auto kept = round->ballots.find(voter)) ++in_round[std::string(kept->group)];
+        for (const auto& [group, people] : in_round) most[group] = std::max(most[group], people);
     }
     return most;
 }
@@ -75,17 +99,17 @@ turnout_basis basis_of_turnout(const workshop& state, const item_state& vote, co
 }
 
 // Secret ballots and raised hands have no group.
-void add_ungrouped_voters(const workshop& state, std::uint64_t on_phones, workshop_attendance& all) {
+void add_ungrouped_voters(
+    const workshop& state, const round_list& rounds, std::uint64_t on_phones, workshop_attendance& all) {
     std::uint64_t least = all.recorded, with_hands = 0;
-    for (const auto& it : state.items())
-        for (const vote_round& round : it->rounds) {
-            if (state.has_cards() || is_by_tables(it->plan)) continue;
-            if (round.hands.empty() && (round.papers > 0 || round.paper == paper_mode::only)) continue;
-            const bool adds_tablet = !state.plan().rules.self_paced && !replaces_phones(round, on_phones);
-            least = std::max<std::uint64_t>(least, on_phones + (adds_tablet ? round.on_tablet.size() : 0));
-            std::uint64_t& most = round.hands.empty() ? least : with_hands;
-            most = std::max(most, round.ballots_told());
-        }
+    for (const auto& [vote, round] : rounds) {
+        if (state.has_cards() || is_by_tables(vote->plan)) continue;
+        if (round->hands.empty() && (round->papers > 0 || round->paper == paper_mode::only)) continue;
+        const bool adds_tablet = !state.plan().rules.self_paced && !replaces_phones(*round, on_phones);
+        least = std::max<std::uint64_t>(least, on_phones + (adds_tablet ? round->on_tablet.size() : 0));
+        std::uint64_t& most = round->hands.empty() ? least : with_hands;
+        most = std::max(most, round->ballots_told());
+    }
     if (with_hands > least) all.basis = attendance_basis::devices_and_hands;
     least = std::max(least, with_hands);
     all.by_group[""] += least - all.recorded;
@@ -132,36 +156,44 @@ group_sizes attendees_without_claim(const workshop& state) {
     return former;
 }
 
-workshop_attendance recorded_attendance(const workshop& state, const group_sizes& former) {
+workshop_attendance recorded_attendance(
+    const workshop& state, const round_list& rounds, const group_sizes& former, const group_sizes& visitors) {
     workshop_attendance all{.basis = state.has_cards() ? attendance_basis::cards : attendance_basis::devices};
     all.by_group[""] = state.voters_of("");
     for (const stakeholder_group& group : state.plan().groups) all.by_group[group.id] = state.voters_of(group.id);
 
-    // A card holder, and the respondent of a survey, keep their identity on the tablet.
     std::uint64_t on_phones = state.voters();
+    for (const auto& [group, devices] : visitors) {
+        all.by_group[group] -= devices;
+        on_phones -= devices;
+    }
+    // A card holder, and the respondent of a survey, keep their identity on the tablet.
     if (!state.has_cards() && !state.plan().rules.self_paced && !state.tablet_voters().empty()) {
         for (const auto& [group, uses] : state.tablet_voters()) {
             all.by_group[group] -= uses;
             on_phones -= uses;
         }
-        for (const auto& [group, people] : busiest_tablet_use(state, on_phones)) all.by_group[group] += people;
+        for (const auto& [group, people] : busiest_tablet_use(rounds, on_phones)) all.by_group[group] += people;
     }
     for (const voting_card& card : state.cards().all())
         if (state.has_cards() && card.is_on_paper && !card.is_revoked && card.holder.empty())
             ++all.by_group[card.group];
     for (const auto& [group, people] : former) all.by_group[all.by_group.contains(group) ? group : ""] += people;
     for (const auto& [group, people] : all.by_group) all.recorded += people;
-    add_paper_voters(state, on_phones, all);
-    add_ungrouped_voters(state, on_phones, all);
+    add_paper_voters(state, rounds, on_phones, all);
+    add_ungrouped_voters(state, rounds, on_phones, all);
     return all;
 }
 
 }  // namespace
 
-workshop_attendance current_attendance(const workshop& state) { return recorded_attendance(state, {}); }
+workshop_attendance current_attendance(const workshop& state) {
+    return recorded_attendance(state, all_rounds(state), {}, {});
+}
 
 workshop_attendance attendance_of(const workshop& state) {
-    workshop_attendance all = recorded_attendance(state, attendees_without_claim(state));
+    workshop_attendance all =
+        recorded_attendance(state, counted_rounds(state), attendees_without_claim(state), later_visitors(state));
     const std::uint64_t head_count = state.plan().head_count;
     if (const std::uint64_t most = most_counted_at_decision(state); head_count > 0 && most > head_count)
         all.most_at_decision = most;
@@ -194,7 +226,7 @@ round_turnout turnout_of(const workshop& state, const item_state& vote, const vo
         basis_of_turnout(state, vote, round), round.by_channel()};
     // Until the close logs an attendance, each use of the tablet would count as one more person.
     if (cast.basis == turnout_basis::joined && !round.could_vote && !state.tablet_voters().empty())
-        cast.voters = std::min(cast.voters, std::max(cast.ballots, attendance_of(state).recorded));
+        cast.voters = std::min(cast.voters, std::max(cast.ballots, current_attendance(state).recorded));
     return cast;
 }
 

@@ -339,7 +339,9 @@ private:
             if (round->tie_break_adds_places)
                 for (notice& one : notices_of(of_, *it, *round, notice_audience::documents))
                     if (one.kind == notice_kinds::places_added.name) notices.push_back(std::move(one));
-            if (!notices.empty()) plan_.notices.push_back({it->plan.id, it->plan.title, std::move(notices)});
+            if (!notices.empty())
+                plan_.notices.push_back(
+                    {it->plan.id, it->plan.title, std::move(notices), history_line_of(of_, *it, *round)});
         }
     }
 

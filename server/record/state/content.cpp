@@ -120,6 +120,8 @@ round_result shown_content(const item& vote, const vote_round& round, round_resu
     // A count may be reused after cards were issued or revoked.
     if (round.box) counted.eligible = round.box->entitled().eligible;
     if (round.box) counted.entitled = round.box->entitled();
+    counted.lacks_number_present =
+        round.status != item_status::closed || (!round.annulled.empty() && !round.people_at_close.is_present());
     mark_changed_total(round, counted.total);
     counted.annulled.clear();
     for (const std::string& id : vote.option_ids)

@@ -141,6 +141,7 @@ void workshop::take_close(item_state& it, const act& done, utc_seconds at) {
     // A survey's participants all come while it is open.
     if (order_.is_open() && !groups_in(it.plan).empty()) settle_groups(plan_.rules.self_paced ? 1 : 2);
     round.status = item_status::closed;
+    round.closed = last();
     round.closed_at = at;
     round.seen = round.seen || round.revealed;
     round.check = short_code(log_.root());
@@ -334,6 +335,7 @@ void workshop::apply_question_command(const act& command, entry_number entry, ap
         return;
     }
     questions_.apply(command, entry);
+    if (command.is_from_voter()) last_audience_entry_ = entry;
     if (command.what == deed::moderate && command.question == stage_.question && command.state != "approved")
         stage_.question = 0;
     else if (command.what != deed::questions)
