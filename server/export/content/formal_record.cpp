@@ -49,7 +49,7 @@ std::vector<std::string> officers_or(const voice& in, const minutes& told, const
 
 std::string round_title_text(const voice& in, const decision& of) {
     std::string title = quoted_name(in, in.text(of.plan.title));
-    if (of.rounds > 1) title += " · " + round_text(in, of);
+    if (of.needs_round_number) title += " · " + round_text(in, of);
     return title;
 }
 
@@ -80,7 +80,9 @@ std::vector<std::string> quorum_lines(const voice& in, const minutes& told) {
         const auto needed = one.speaks ? ballots_for_quorum(one) : std::nullopt;
         has_quorum = has_quorum || needed.has_value();
         if (needed && one.ballots < *needed) missed.push_back(quoted_name(in, in.text(one.plan.title)));
-        if (one.speaks || one.status != item_status::closed || one.decided.is != verdict::kind::no_quorum) continue;
+        if (one.speaks || one.ballots == 0 || one.status != item_status::closed ||
+            one.decided.is != verdict::kind::no_quorum)
+            continue;
         other_rounds.push_back(round_title_text(in, one) + " · " + verdict_text(in, one));
     }
     if (!missed.empty())

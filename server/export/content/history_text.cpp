@@ -2,6 +2,7 @@
 
 #include "server/export/html.hpp"
 #include "server/export/content/formal_record.hpp"
+#include "server/export/content/notice_text.hpp"
 #include "server/export/content/participation_text.hpp"
 #include "server/export/content/sheet_text.hpp"
 #include "server/export/content/strategy_parts.hpp"
@@ -172,25 +173,29 @@ std::vector<std::string> round_results(const voice& in, const minutes& told, con
     return lines;
 }
 
-// Formal minutes give the figures of a decision's other rounds, annulled ones too. They omit a round that the room
-// was not shown if it differs from the reported one by one secret ballot.
+// Formal minutes give the figures of each round of a decision.
+bool has_figures_in_minutes(const minutes& told, const decision& round, const decision& counted) {
+    return decides(round.plan) && content::is_formal_meeting(told) && content::may_give_figures(round, counted);
+}
+
 std::vector<std::string> other_round_figures(const voice& in, const minutes& told, const decision& of) {
     std::vector<std::string> lines;
-    if (!decides(of.plan) || !content::is_formal_meeting(told)) return lines;
     for (const decision& other : told.decisions) {
-        if (other.plan.id != of.plan.id || other.round == of.round) continue;
-        const bool differs_by_one = other.ballots + 1 == of.ballots || of.ballots + 1 == other.ballots;
-        if (other.status != item_status::closed || !other.has_result()) continue;
-        if (of.plan.ballots == secrecy::secret && differs_by_one && !other.revealed) continue;
-        const bool verdict_has_votes = !of.plan.in_favour.empty() && !other.is_void();
-        std::vector<std::string> facts{other.is_void() ? "" : verdict_text(in, other),
-            verdict_has_votes ? "" : foremost(in, other, other.plan.options.size()),
-            content::facts_line(in, other, content::facts_for::round)};
-        std::erase(facts, "");
-        const std::string name = round_text(in, other);
-        lines.push_back(in(words::pair, other.is_void() ? in(words::void_mark, name) : name, joined(facts, " · ")));
+        if (other.plan.id != of.plan.id || other.round == of.round || other.is_void()) continue;
+        if (!has_figures_in_minutes(told, other, of)) continue;
+        const std::string figures = of.plan.in_favour.empty() ? foremost(in, other, other.plan.options.size()) : "";
+        lines.push_back(in(words::pair, round_text(in, other),
+            joined_nonempty(
+                {verdict_text(in, other), figures, content::facts_line(in, other, content::facts_for::round)}, " · ")));
     }
     return lines;
+}
+
+// The round that is reported for this vote, or for the one that took its place.
+const decision& successor_of(const minutes& told, const decision& vote) {
+    const auto found = std::ranges::find_if(told.decisions,
+        [&](const decision& one) { return one.speaks && !one.is_replaced && one.listed_number == vote.listed_number; });
+    return found == told.decisions.end() ? vote : *found;
 }
 
 }  // namespace
@@ -210,6 +215,22 @@ std::vector<history_line> history_of(const voice& in, const minutes& told) {
             !vote.plan.options.empty() && !vote.plan.runoff_of && !vote.is_replaced;
         if (has_outcome && concluded.insert(&vote).second)
             line->outcome = outcome_sentences(in, vote, vote.decided, present_outcome);
+    }
+    return lines;
+}
+
+std::vector<std::string> annulled_round_lines(const voice& in, const minutes& told, const decision& of) {
+    std::vector<std::string> lines;
+    for (const decision& round : told.decisions) {
+        if (round.plan.id != of.plan.id || !round.is_void() || round.ballots == 0) continue;
+        const bool has_figures = has_figures_in_minutes(told, round, successor_of(told, of));
+        const std::string facts =
+            joined_nonempty({round.plan.title == of.plan.title ? "" : quoted_name(in, in.text(round.plan.title)),
+                                has_figures ? foremost(in, round, round.plan.options.size()) : "",
+                                content::facts_line(in, round, content::facts_for::round)},
+                " · ");
+        const std::string name = in(words::void_mark, round_text(in, round));
+        lines.push_back((round.rounds == 1 ? facts : in(words::pair, name, facts)) + ".");
     }
     return lines;
 }

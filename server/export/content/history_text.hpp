@@ -22,6 +22,9 @@ struct history_line {
 // In order. The lines point into `told`.
 std::vector<history_line> history_of(const voice& in, const minutes& told);
 
+// For the history of a vote: the ballots of each annulled round, and in formal minutes its figures.
+std::vector<std::string> annulled_round_lines(const voice& in, const minutes& told, const decision& of);
+
 // What belongs beside a vote's chart: the runoffs that settled its tie, or each round of a repeated poll.
 std::vector<std::string> related_results(
     const voice& in, const minutes& told, const std::vector<history_line>& history, const decision& of);

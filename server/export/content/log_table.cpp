@@ -3,6 +3,7 @@
 #include "server/export/content/ballot_cells.hpp"
 #include "server/export/content/sheet_text.hpp"
 #include "server/export/content/notice_text.hpp"
+#include "server/record/results/round_wording.hpp"
 
 #include <algorithm>
 
@@ -19,14 +20,14 @@ std::map<std::string, std::string, std::less<>> names_of(
 }
 
 // In all rounds of a vote alike, since a voter has one pseudonym in them: a group that is told in one round is known in
-// the other. None is named where a round has no result by group.
+// the other.
 std::map<std::string, std::string, std::less<>> names_in_vote(const workshop& state, const item_state& it) {
     const std::vector<std::string> groups = state.group_ids();
     std::vector<bool> merged(groups.size(), false);
     for (const vote_round& round : it.rounds) {
         if (!round.has_ballots()) continue;
-        const auto cut = round.box->cut_by_group(groups, state.order_in(round));
-        for (std::size_t i = 0; i < groups.size(); ++i) merged[i] = merged[i] || !cut || cut->merged[i];
+        const std::set<std::string, std::less<>> named = groups_named_in(state, round);
+        for (std::size_t i = 0; i < groups.size(); ++i) merged[i] = merged[i] || !named.contains(groups[i]);
     }
     return names_of(groups, merged);
 }
@@ -48,6 +49,15 @@ std::string_view first_language_of(const agenda& plan) {
 }
 
 }  // namespace
+
+std::set<std::string, std::less<>> groups_named_in(const workshop& state, const vote_round& round) {
+    const std::vector<std::string> groups = state.group_ids();
+    const auto cut = round.box->cut_by_group(groups, state.order_in(round));
+    std::set<std::string, std::less<>> named;
+    for (std::size_t i = 0; cut && i < groups.size(); ++i)
+        if (!cut->merged[i]) named.insert(groups[i]);
+    return named;
+}
 
 log_table::log_table(const chronicle& of, const minutes& told)
     : of_(of),
@@ -71,6 +81,9 @@ log_table::log_table(const chronicle& of, const minutes& told)
         for (std::size_t axis = 0; axis < numbers_per_option(it->plan); ++axis)
             options_by_axis_[axis] = std::max(options_by_axis_[axis], it->plan.options.size());
         voted_[it->plan.id] = names_in_vote(state, *it);
+        if (it->amended.empty()) continue;
+        for (const vote_round& round : it->rounds)
+            edited_votes_[{it.get(), round.number}] = vote_as_worded_in(state, *it, round);
     }
 }
 
@@ -80,6 +93,11 @@ std::vector<std::string> log_table::option_columns() const {
         for (std::size_t i = 1; i <= options_by_axis_[axis]; ++i)
             names.push_back(std::to_string(i) + (axis == 0 ? "" : " (" + std::to_string(axis + 1) + ")"));
     return names;
+}
+
+const item& log_table::worded_in(const item_state& vote, round_number round) const {
+    const auto found = edited_votes_.find({&vote, round});
+    return found == edited_votes_.end() ? vote.plan : found->second;
 }
 
 const log_table::group_names& log_table::names_in(std::string_view item) const {
@@ -113,7 +131,7 @@ void log_table::read_ballot(const ballot_cast& cast, log_row& into) const {
         : it.round(cast.round)->is_mistyped(cast.ballot)      ? "invalid"
         : read.is == standing::blank                          ? "abstained"
                                                               : "counted";
-    tell_choices(it.plan, read, into);
+    tell_choices(worded_in(it, cast.round), read, into);
 }
 
 void log_table::read_sealed(const ballot_sealed& cast, log_row& into) const {
@@ -136,7 +154,7 @@ void log_table::read_opened(const ballot_opened& one, log_row& into) const {
     into.round = one.round;
     into.ballot_id = one.code;
     if (!into.state.empty()) return;
-    const item& plan = of_.state().find(one.item)->plan;
+    const item& plan = worded_in(*of_.state().find(one.item), one.round);
     const reading read = read_as_written(plan, one.ballot);
     into.state = read.is == standing::blank ? "abstained" : read.is == standing::invalid ? "invalid" : "counted";
     if (of_.state().find(one.item)->round(one.round)->is_mistyped(one.ballot)) into.state = "invalid";
@@ -157,7 +175,7 @@ void log_table::read_hands(const act& done, log_row& into) const {
     if (!into.state.empty() || it == nullptr || !done.option || !done.count) return;
     const auto last = last_hands_.find({into.item, into.round, *done.option});
     into.state = last != last_hands_.end() && last->second == into.entry ? "counted" : "superseded";
-    const auto& options = it->plan.options;
+    const auto& options = worded_in(*it, into.round).options;
     const auto meant =
         std::find_if(options.begin(), options.end(), [&](const option& one) { return one.id == *done.option; });
     if (meant == options.end()) return;
@@ -187,7 +205,7 @@ void log_table::read_papers(const act& command, log_row& into) const {
         row.state = read.is == standing::blank ? "abstained" : "counted";
         if (round->is_spoiled(paper.ballot)) row.state = "spoiled";
         row.choices.clear();
-        tell_choices(it->plan, read, row);
+        tell_choices(worded_in(*it, into.round), read, row);
     }
     into.papers = std::move(rows);
 }
@@ -232,7 +250,7 @@ log_row log_table::read(std::string_view line) const {
     if (row.state.empty()) row.state = "done";
     if (const auto found = verdicts_.find(row.entry); found != verdicts_.end()) row.verdict = found->second;
     if (const item_state* it = state.find(row.item)) {
-        row.title = it->plan.title.in(language_);
+        row.title = worded_in(*it, row.round).title.in(language_);
         if (const vote_round* round = it->round(row.round)) {
             row.round_status = to_text(round->status);
             row.annulled = void_words(it->plan, *round, language_);

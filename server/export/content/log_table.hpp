@@ -11,6 +11,7 @@
 
 #include <array>
 #include <map>
+#include <set>
 #include <string>
 #include <string_view>
 #include <tuple>
@@ -55,6 +56,9 @@ struct log_row {
     }
 };
 
+// The groups that the round's result does not merge. Empty if it has no result by group.
+std::set<std::string, std::less<>> groups_named_in(const workshop& state, const vote_round& round);
+
 class log_table {
 public:
     // `of` must outlive the table, and have the whole log; `told` is what it decided.
@@ -72,12 +76,12 @@ public:
     // One of the lines that the chronicle was made of.
     log_row read(std::string_view line) const;
 
-    // The group as the rows of an item name it: its id, "others" if it is merged, or "" for none.
-    std::string shown_group(std::string_view item, std::string_view group) const;
-
 private:
     using group_names = std::map<std::string, std::string, std::less<>>;
 
+    // The group as the rows of an item name it: its id, "others" if it is merged, or "" for none.
+    std::string shown_group(std::string_view item, std::string_view group) const;
+    const item& worded_in(const item_state& vote, round_number round) const;
     const group_names& names_in(std::string_view item) const;
     void read_ballot(const ballot_cast& cast, log_row& into) const;
     void read_sealed(const ballot_sealed& cast, log_row& into) const;
@@ -92,6 +96,7 @@ private:
     std::map<entry_number, std::string> verdicts_;
     std::vector<std::size_t> options_by_axis_;
     group_names joined_;
+    std::map<std::pair<const item_state*, round_number>, item> edited_votes_;                // as worded in each round
     std::map<std::string, group_names, std::less<>> voted_;                                  // by item
     std::map<std::tuple<std::string, round_number, std::string>, entry_number> last_hands_;  // of each option
 };

@@ -4,7 +4,10 @@
 #include "server/disclosure/rules.hpp"
 #include "server/disclosure/sensitive_sums.hpp"
 #include "server/disclosure/shown_result.hpp"
+#include "server/record/results/counted_rounds.hpp"
+#include "server/record/results/notice_kinds.hpp"
 #include "server/record/results/round_filter.hpp"
+#include "server/record/results/round_wording.hpp"
 #include "server/record/state/hidden_text.hpp"
 #include "server/record/state/meeting_rules.hpp"
 
@@ -13,6 +16,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <iterator>
 #include <tuple>
 
 namespace sawt::exporting {
@@ -77,7 +81,8 @@ decision decision_of(const chronicle& of, const item_state& it, const vote_round
     const disclosure::shown_result shown =
         disclosure::show(of.state(), it, round, counted, disclosure::extent::document);
     decision told;
-    told.plan = vote_in_round(it.plan, round);
+    const item worded = vote_as_worded_in(of.state(), it, round);
+    told.plan = vote_in_round(worded, round);
     told.round = round.number;
     told.rounds = static_cast<round_number>(it.rounds.size());
     told.stands = it.standing() == &round;
@@ -92,6 +97,8 @@ decision decision_of(const chronicle& of, const item_state& it, const vote_round
         told.closed = *closed;
     told.role = role_of(of.state(), it);
     told.notices = notices_of(of.state(), it, round, notice_audience::documents);
+    told.history_line = history_line_of(of.state(), it, round);
+    told.needs_round_number = needs_round_number(it, round);
     told.check = round.check;
     told.attendance = attendance_in(of.state(), it, round);
     told.ballots = told.attendance.voted;
@@ -113,7 +120,7 @@ decision decision_of(const chronicle& of, const item_state& it, const vote_round
         if (!topic.title.empty()) told.topic_titles[topic.terms.front()] = std::move(topic.title);
         told.stacks.push_back(std::move(topic.terms));
     }
-    told.why = explain(of.state().plan(), it.plan, merged);
+    told.why = explain(of.state().plan(), worded, merged);
     if (asks_for_reasons(it.plan)) told.reasons = reasons_in(of.state(), it, round);
     told.is_in_survey = of.state().plan().rules.self_paced;
     told.is_replaced = of.state().replacement_of(it.plan.id) != nullptr;
@@ -173,6 +180,37 @@ void demote_unused_priorities(minutes& told) {
         else if (one.role == item_role::priorities)
             one.role = decides(one.plan) ? item_role::decision : item_role::poll;
     }
+}
+
+void number_listed_votes(const workshop& state, minutes& told) {
+    std::map<const item_state*, std::size_t> numbers;
+    for (const auto& it : state.items())
+        if (!it->rounds.empty() && state.replacement_of(it->plan.id) == nullptr)
+            numbers.emplace(it.get(), numbers.size() + 1);
+    for (decision& one : told.decisions) {
+        const item_state* vote = state.find(one.plan.id);
+        while (const item_state* replacement = state.replacement_of(vote->plan.id)) vote = replacement;
+        one.listed_number = numbers[vote];
+    }
+}
+
+void add_earlier_motions(const workshop& state, minutes& told) {
+    for (decision& one : told.decisions) {
+        if (one.plan.in_favour.empty()) continue;
+        const item_state& it = *state.find(one.plan.id);
+        for (const auto& [vote, round] : discarded_rounds(state, it, *it.round(one.round))) {
+            const decision& earlier = *told.of(vote->plan.id, round->number);
+            if (earlier.is_replaced || earlier.plan.title != one.plan.title) one.earlier_motions.push_back(earlier);
+        }
+    }
+}
+
+// The plan's own notices are for the room, which is not told how an annulled round would have ended.
+void add_annulled_outcomes_to_plan(minutes& told) {
+    for (plan_notices& vote : told.strategy.plan.notices)
+        if (const decision* held = told.of(vote.item))
+            std::ranges::copy_if(held->notices, std::back_inserter(vote.notices),
+                [](const notice& one) { return one.message == notice_kinds::annulled_result.message; });
 }
 
 // A working group's theme may have been hidden since the event.
@@ -240,14 +278,11 @@ plan_query assessed_at(plan_query query, utc_seconds now) {
 
 strategy_record strategy_record_of(
     const workshop& of, utc_seconds now, disclosure::audience reader, const plan_source& source) {
-    strategy_record told{of.code(), of.plan().title, of.plan().sample, of.plan().paper, 0, attendance_of(of),
+    return {of.code(), of.plan().title, of.plan().sample, of.plan().paper, meeting_times_of(of).began,
+        attendance_of(of),
         disclosure::exported_plan(source.later != nullptr ? *source.later : of, reader, assessed_at(source.query, now)),
         of.plan().look, of.has_cards(), of.plan().languages.empty() ? "" : of.plan().languages.front(),
         !source.query.has_progress};
-    for (const auto& it : of.items())
-        for (const vote_round& round : it->rounds)
-            if (round.opened != 0 && (told.held == 0 || round.opened_at < told.held)) told.held = round.opened_at;
-    return told;
 }
 
 minutes minutes_of(const chronicle& of, utc_seconds now, disclosure::audience reader, const plan_source& source) {
@@ -283,10 +318,11 @@ minutes minutes_of(const chronicle& of, utc_seconds now, disclosure::audience re
         }
     }
     demote_unused_priorities(told);
-    told.began = told.ended = told.strategy.held > 0 ? told.strategy.held : state.created_at();
-    for (const auto& it : state.items())
-        for (const vote_round& round : it->rounds)
-            told.ended = std::max({told.ended, round.opened_at, round.closed_at});
+    number_listed_votes(state, told);
+    add_earlier_motions(state, told);
+    add_annulled_outcomes_to_plan(told);
+    told.began = told.strategy.held > 0 ? told.strategy.held : state.created_at();
+    told.ended = std::max(told.began, meeting_times_of(state).ended);
     if (state.has_cards()) name_helpers(of, told.strategy.plan);
     told.questions = public_questions(state.questions());
     told.withheld_questions = state.questions().all().size() - told.questions.size();

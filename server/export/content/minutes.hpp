@@ -56,7 +56,7 @@ struct public_question {
 
 // One round of one vote.
 struct decision {
-    item plan;               // as it stands now
+    item plan;               // in the wording that the round's voters saw
     std::size_t number = 0;  // of the vote on the agenda, from 1
     round_number round = 1;
     round_number rounds = 1;  // of the vote
@@ -89,6 +89,14 @@ struct decision {
     bool is_in_survey = false;
     bool is_replaced = false;  // it is annulled, and another vote took its place
 
+    // The number that documents print. Unlike `number`, a replaced vote shares it with its replacement.
+    std::size_t listed_number = 0;
+    bool needs_round_number = false;  // another round of the vote counts
+    std::vector<notice> history_line;
+
+    // Of a motion: the annulled rounds before it that were replaced or had another wording.
+    std::vector<decision> earlier_motions;
+
     bool is_void() const { return is_annulled; }
     bool is_void(std::string_view option) const { return struck_options.contains(option); }
     bool has_result() const;
@@ -110,7 +118,7 @@ struct strategy_record {
     local_text title;
     bool is_sample = false;
     letterhead paper;
-    utc_seconds held = 0;  // when the first vote was opened; 0: there was none
+    utc_seconds held = 0;  // when the first vote that counts was opened; 0: there was none
     workshop_attendance attendance;
     strategy_plan plan;
     branding look{};
@@ -145,7 +153,7 @@ std::uint32_t card_in_name(std::string_view name);
 struct minutes {
     std::string code;
     agenda plan;  // as prepared
-    // The meeting, from the first opening of a vote to the last close. Before any vote, both are its creation.
+    // The meeting, from the first opening of a round that counts to the last close. Before any vote, its creation.
     utc_seconds began = 0, ended = 0;
     utc_seconds until = 0;  // the last entry
     entry_number entries = 0;

@@ -1,9 +1,14 @@
 #include "server/export/content/notice_text.hpp"
 
+#include "server/export/content/sheet_text.hpp"
 #include "server/export/html.hpp"
 #include "server/export/words.hpp"
+#include "server/record/results/notice_kinds.hpp"
 
 #include <boost/algorithm/string/replace.hpp>
+
+#include <algorithm>
+#include <iterator>
 
 namespace sawt::exporting::content {
 
@@ -22,6 +27,10 @@ struct argument_text {
         return list;
     }
 };
+
+bool is_printed_with_history_line(const notice& one) {
+    return one.prominence == notice_prominence::beside && !is_covered_by_history_line(one);
+}
 
 }  // namespace
 
@@ -49,10 +58,64 @@ std::string conditions_text(const voice& in, const decision& of) {
     return boost::replace_all_copy(isolated(in.text(of.plan.note)), "\n", "\u2069\n\u2068");
 }
 
+std::string history_line_text(const voice& in, std::span<const notice> sentences) {
+    return joined(notice_texts(in, sentences, notice_prominence::beside), " ");
+}
+
+bool may_give_figures(const decision& other, const decision& of) {
+    const bool differs_by_one = other.ballots + 1 == of.ballots || of.ballots + 1 == other.ballots;
+    const bool could_reveal_ballot = other.plan.ballots == secrecy::secret && differs_by_one && !other.revealed;
+    return other.status == item_status::closed && other.has_result() && !could_reveal_ballot;
+}
+
+std::vector<result_note> earlier_motion_notes(const voice& in, const decision& of) {
+    std::vector<result_note> notes;
+    for (const decision& earlier : of.earlier_motions) {
+        std::string text = in(words::void_mark, quoted_name(in, in.text(earlier.plan.title)));
+        if (may_give_figures(earlier, of))
+            text = in(words::pair, text, foremost(in, earlier, earlier.plan.options.size()));
+        notes.push_back({"earlier-motion", std::move(text)});
+    }
+    return notes;
+}
+
+std::vector<result_note> result_notes(const voice& in, const decision& of) {
+    std::vector<result_note> notes;
+    for (const notice& one : of.notices)
+        if (is_printed_with_history_line(one)) notes.push_back({one.kind, notice_text(in, one)});
+    std::ranges::move(earlier_motion_notes(in, of), std::back_inserter(notes));
+    return notes;
+}
+
 std::vector<std::string> beside_result(const voice& in, const decision& of) {
+    std::vector<std::string> texts{conditions_text(in, of), history_line_text(in, of.history_line)};
+    for (result_note& note : result_notes(in, of)) texts.push_back(std::move(note.text));
+    std::erase(texts, "");
+    return texts;
+}
+
+std::vector<std::string> beside_result_in_full(const voice& in, const decision& of) {
     std::vector<std::string> texts = notice_texts(in, of.notices, notice_prominence::beside);
     if (std::string conditions = conditions_text(in, of); !conditions.empty())
         texts.insert(texts.begin(), std::move(conditions));
+    return texts;
+}
+
+std::vector<std::string> plan_note_texts(const voice& in, const strategy_plan& plan, plan_notes wanted) {
+    std::vector<std::string> texts;
+    for (const plan_notices& vote : plan.notices) {
+        const bool is_evident = !plan.has_chosen && plan.priority_votes == std::vector{vote.item};
+        const auto named = [&](const std::string& text) {
+            return in(words::pair, quoted_name(in, in.text(vote.title)), text);
+        };
+        if (const std::string line = history_line_text(in, vote.history_line); !line.empty())
+            texts.push_back(is_evident ? line : named(line));
+        for (const notice& one : vote.notices) {
+            const bool is_about_annulled_vote = one.message == notice_kinds::annulled_result.message;
+            if (!is_printed_with_history_line(one) || (wanted != plan_notes::all && !is_about_annulled_vote)) continue;
+            texts.push_back(is_evident && is_about_annulled_vote ? notice_text(in, one) : named(notice_text(in, one)));
+        }
+    }
     return texts;
 }
 

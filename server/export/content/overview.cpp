@@ -36,14 +36,14 @@ std::vector<overview_group> overview_of(const voice& in, const minutes& told) {
     for (const decision& one : told.decisions) {
         if (!one.speaks || !is_in_summary(told, one)) continue;
         const auto add = [&](overview_group& group, std::string outcome) {
-            if (!outcome.empty()) group.rows.push_back({&one, std::move(outcome), beside_result(in, one)});
+            if (!outcome.empty()) group.rows.push_back({&one, std::move(outcome), beside_result_in_full(in, one)});
         };
         if (one.status != item_status::closed) {
             add(open, std::string(status_name(in, one.status)));
         } else if (is_resolution(one)) {
             add(resolutions, verdict_text(in, one));
         } else if (one.decided.is == verdict::kind::opinion) {
-            opinions.rows.push_back({&one, foremost(in, one), beside_result(in, one)});
+            opinions.rows.push_back({&one, foremost(in, one), beside_result_in_full(in, one)});
         } else {
             add(adopted, verdict_part(in, one, true));
             add(open, verdict_part(in, one, false));

@@ -51,8 +51,9 @@ std::vector<std::string> related_vote_lines(const voice& in, const minutes& told
         if (line.vote == &vote && line.kind == "runoff") lines.push_back(std::move(line.text));
     for (const decision& other : told.decisions) {
         if (&other == &vote || other.status == item_status::waiting) continue;
-        // The result's own notices state these.
-        if (!vote.is_void() && other.is_void() && (other.is_replaced || other.plan.id == vote.plan.id)) continue;
+        // The history line covers annulled rounds, and a round that closed without ballots was opened by mistake.
+        const bool is_slip = other.is_void() || (other.status == item_status::closed && other.ballots == 0);
+        if (!vote.is_void() && is_slip && (other.is_replaced || other.plan.id == vote.plan.id)) continue;
         const std::string title = quoted_name(in, in.text(other.plan.title));
         if (other.plan.id == vote.plan.id) {
             lines.push_back(related_vote_line(in, other, round_text(in, other)));

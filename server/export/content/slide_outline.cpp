@@ -86,9 +86,8 @@ void add_text_slides(std::string_view title, const std::string& text, std::vecto
 }
 
 std::string slide_facts(const voice& in, const decision& of) {
-    std::string facts = facts_line(in, of, facts_for::slide);
-    if (of.status != item_status::open || of.rounds == 1) return facts;
-    return round_text(in, of) + " · " + facts;
+    const bool names_round = of.status == item_status::open && of.needs_round_number;
+    return joined_nonempty({names_round ? round_text(in, of) : "", facts_line(in, of, facts_for::slide)}, " · ");
 }
 
 void add_vote_slides(const voice& in, const decision& vote, std::vector<std::string> related, bool is_strategy,
@@ -139,7 +138,7 @@ void add_agenda_slide(const voice& in, const minutes& told, const item& slide, s
 std::string omitted_votes(const voice& in, const minutes& told, const strategy_plan& plan) {
     std::vector<std::string> lines;
     for (const decision& one : told.decisions) {
-        if (!one.speaks || one.status == item_status::waiting) continue;
+        if (!one.speaks || one.is_replaced || one.status == item_status::waiting) continue;
         if (one.role == item_role::aside && !plan.objectives.empty()) continue;
         const std::string title = isolated(in.text(one.plan.title));
         if (has_slide(told, one)) {

@@ -425,9 +425,8 @@ strategy strategy_of(const voice& in, const strategy_record& told, bool with_nam
     append_parts(all.parts, prose_parts(std::string(in(words::background)), 1, plan.added.background));
     if (plan.has_chosen) all.parts.push_back(chosen_projects(in, plan));
     all.parts.push_back(objectives(in, plan));
-    for (const plan_notices& vote : plan.notices)
-        for (const std::string& text : content::notice_texts(in, vote.notices, notice_prominence::beside))
-            all.parts.back().points.push_back(in(words::pair, quoted_name(in, in.text(vote.title)), text));
+    for (std::string& text : content::plan_note_texts(in, plan, content::plan_notes::all))
+        all.parts.back().points.push_back(std::move(text));
     std::uint64_t number = 0;
     for (const plan_objective& one : plan.objectives)
         append_parts(all.parts, objective_parts(in, plan, one, ++number, with_names));

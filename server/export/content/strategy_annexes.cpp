@@ -13,6 +13,8 @@
 #include <sawt/reasons.hpp>
 #include <sawt/verdict.hpp>
 
+#include <algorithm>
+#include <iterator>
 #include <utility>
 
 namespace sawt::exporting {
@@ -73,7 +75,7 @@ strategy_table votes_table(const voice& in, const std::vector<const decision*>& 
         table.heads.emplace_back(in(head));
     for (const decision* one : votes)
         table.rows.push_back(
-            {{in.number(one->number), ""}, {in.text(one->plan.title), std::string(method_name(in, one->plan))},
+            {{in.number(one->listed_number), ""}, {in.text(one->plan.title), std::string(method_name(in, one->plan))},
                 {came_to(in, *one), joined(content::beside_result(in, *one), "\n")},
                 {content::ballots_text(in, *one), content::facts_line(in, *one, content::facts_for::table_cell)},
                 {one->check, ""}});
@@ -120,6 +122,7 @@ strategy_part vote_history_part(const voice& in, const minutes& told, const std:
         for (const history_line& line : history)
             if (line.vote == vote && (line.kind != "runoff" || vote->decided.runoffs.empty()))
                 sentences.push_back(line.outcome.empty() ? line.text : line.text + " " + line.outcome);
+        std::ranges::move(annulled_round_lines(in, told, *vote), std::back_inserter(sentences));
         const auto is_in_history = [&](const notice& one) {
             return std::ranges::any_of(
                 history, [&](const history_line& line) { return line.vote == vote && line.kind == one.kind; });
@@ -134,7 +137,7 @@ strategy_part vote_history_part(const voice& in, const minutes& told, const std:
                 if (std::ranges::count(sentences, text) == 0) sentences.push_back(std::move(text));
         }
         const std::string name =
-            in(words::history_vote, in.number(vote->number), quoted_name(in, in.text(vote->plan.title)));
+            in(words::history_vote, in.number(vote->listed_number), quoted_name(in, in.text(vote->plan.title)));
         if (!sentences.empty()) part.points.push_back(in(words::pair, name, joined(sentences, " ")));
     }
     return part;
@@ -163,7 +166,7 @@ strategy_part original_wording(const voice& in, const minutes& told) {
 
 strategy_table summary_table(const voice& in, const minutes& told) {
     std::vector<const decision*> votes = listed_votes(told, content::document_kind::minutes);
-    std::erase_if(votes, [&](const decision* one) { return !is_in_summary_table(told, *one); });
+    std::erase_if(votes, [&](const decision* one) { return one->is_replaced || !is_in_summary_table(told, *one); });
     strategy_table table = votes_table(in, votes);
     for (std::size_t i = 0; i < votes.size(); ++i) {
         const std::string abstentions = content::abstentions_text(in, *votes[i]);
@@ -188,7 +191,8 @@ std::vector<strategy_part> vote_annexes(const voice& in, const minutes& told, co
     const std::string& proof, std::vector<strategy_part> sections) {
     const std::vector<const decision*> votes = listed_votes(told, kind);
     std::vector<const decision*> rows = votes;
-    if (kind == content::document_kind::minutes)  // their summary is the same table
+    std::erase_if(rows, [](const decision* one) { return one->is_replaced; });  // only the history has them
+    if (kind == content::document_kind::minutes)                                // their summary is the same table
         std::erase_if(rows, [&](const decision* one) { return is_in_summary_table(told, *one); });
     const bool is_only_notes = rows.empty() && !votes.empty();
     std::vector<strategy_part> parts{

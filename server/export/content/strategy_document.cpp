@@ -136,8 +136,8 @@ strategy_part result_part(
     const voice& in, const minutes& told, const decision& of, std::string title, std::vector<std::string> lead) {
     strategy_part part{std::move(title), std::move(lead), {}, {}};
     part.paragraphs.push_back(headline_text(in, of));
-    std::ranges::move(
-        content::notice_texts(in, of.notices, notice_prominence::beside), std::back_inserter(part.paragraphs));
+    part.paragraphs.push_back(content::history_line_text(in, of.history_line));
+    for (content::result_note& note : content::result_notes(in, of)) part.paragraphs.push_back(std::move(note.text));
     std::ranges::move(chart_remarks(in, of), std::back_inserter(part.paragraphs));
     const std::size_t rows =
         longest_chart_label(in, of) > long_label_length ? long_label_rows_on_page : chart_rows_on_page;

@@ -59,9 +59,7 @@ strategy_slide decision_slide(const voice& in, const minutes& told, const strate
     slide.part.table = adopted_priorities(in, plan).table;
     slide.part.table.widths = {5, 41, 54};
     if (plan.objectives.empty()) slide.part.paragraphs.emplace_back(in(words::plan_no_objectives));
-    for (const plan_notices& vote : plan.notices)
-        for (const std::string& text : notice_texts(in, vote.notices, notice_prominence::beside))
-            slide.part.notes.push_back(in(words::pair, quoted_name(in, in.text(vote.title)), text));
+    for (std::string& text : plan_note_texts(in, plan, plan_notes::all)) slide.part.notes.push_back(std::move(text));
     return slide;
 }
 

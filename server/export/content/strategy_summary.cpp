@@ -139,7 +139,8 @@ std::vector<strategy_part> summary_page(const voice& in, const strategy_record& 
     if (strategy_part part = funding_request_part(in, plan, false); !part.paragraphs.empty())
         parts.push_back(subsection(std::move(part)));
     strategy_part decided = subsection(how_decided_part(in, told, plan));
-    decided.paragraphs = without_empty({as_paragraph(decided.paragraphs)});
+    decided.paragraphs = without_empty({as_paragraph(decided.paragraphs),
+        as_paragraph(content::plan_note_texts(in, plan, content::plan_notes::about_annulled_votes))});
     parts.push_back(std::move(decided));
     return parts;
 }

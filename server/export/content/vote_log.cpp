@@ -104,7 +104,7 @@ std::vector<std::string> vote_log_notes(const voice& in, const decision& of) {
     const bool is_written = of.plan.options.empty() && of.has_result() && of.status == item_status::open;
     std::vector<std::string> notes{is_written ? foremost(in, of) : outcome_text(in, of)};
     std::ranges::move(vote_log_standings(in, of), std::back_inserter(notes));
-    std::ranges::move(content::beside_result(in, of), std::back_inserter(notes));
+    std::ranges::move(content::beside_result_in_full(in, of), std::back_inserter(notes));
     if (of.decided.excluded > 0) notes.push_back(in(words::history_excluded, rational(of.decided.excluded)));
     notes.push_back(in.text(of.why.how));
     std::erase(notes, "");
@@ -115,7 +115,7 @@ std::vector<std::string> vote_log_notes(const voice& in, const decision& of) {
 }  // namespace
 
 vote_log::vote_log(const voice& in, const chronicle& replayed, const minutes& told)
-    : in_(in), replayed_(replayed), told_(told), table_(replayed, told) {}
+    : in_(in), replayed_(replayed), told_(told) {}
 
 std::string vote_log::title() const { return in_(words::pair, in_(words::vote_log), in_.text(told_.plan.title)); }
 
@@ -134,7 +134,7 @@ void vote_log::each_round(const std::function<void(const vote_log_round&)>& visi
     const std::vector<std::string> titles = distinct_names(in_, std::move(names));
     for (std::size_t i = 0; i < listed.size(); ++i) {
         const decision& one = *listed[i];
-        const vote_log_ballots ballots(in_, replayed_, table_, one);
+        const vote_log_ballots ballots(in_, replayed_, one);
         vote_log_round round;
         round.vote = &one;
         round.title = titles[i];

@@ -3,7 +3,8 @@
 // Pure.
 #pragma once
 
-#include "server/export/content/log_table.hpp"
+#include "server/export/content/minutes.hpp"
+#include "server/export/voice.hpp"
 
 #include <functional>
 #include <optional>
@@ -68,7 +69,6 @@ private:
     const voice& in_;
     const chronicle& replayed_;
     const minutes& told_;
-    log_table table_;
 };
 
 }  // namespace sawt::exporting

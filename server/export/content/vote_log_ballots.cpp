@@ -2,6 +2,7 @@
 
 #include "server/disclosure/rules.hpp"
 #include "server/export/content/ballot_cells.hpp"
+#include "server/export/content/log_table.hpp"
 #include "server/record/counting/number.hpp"
 
 #include <algorithm>
@@ -42,15 +43,14 @@ bool is_plain_sum(const item& vote) {
     return at(params, {"rank_by"}) == "sum" && number_in(at(params, {"min_raters"})).value_or(0) == 0;
 }
 
-vote_log_ballots::vote_log_ballots(
-    const voice& in, const chronicle& replayed, const log_table& table, const decision& of)
+vote_log_ballots::vote_log_ballots(const voice& in, const chronicle& replayed, const decision& of)
     : in_(in),
       vote_(of.plan),
       round_(*replayed.state().find(of.plan.id)->round(of.round)),
       traits_(*traits_of(of.plan.method)),
       axes_(numbers_per_option(of.plan)) {
     collect(replayed);
-    weigh(table, of);
+    weigh(replayed.state(), of);
     if (has_column_totals(vote_)) add_up();
     sort();
 }
@@ -78,19 +78,21 @@ void vote_log_ballots::collect(const chronicle& replayed) {
     }
 }
 
-// Different weights would tell apart the small groups that the workbook merges.
-void vote_log_ballots::weigh(const log_table& table, const decision& of) {
+// Different weights would tell apart the small groups that the result merges. No pseudonym links a row to another
+// round, so each round is judged alone.
+void vote_log_ballots::weigh(const workshop& state, const decision& of) {
+    const std::set<std::string, std::less<>> named = groups_named_in(state, round_);
+    const auto is_merged = [&](std::string_view id) { return !id.empty() && !named.contains(id); };
     std::set<rational> merged_weights;
     for (auto& [id, one] : groups_) {
         std::uint64_t ballots = 0;
         for (const auto& [read, count] : one.counted) ballots += count;
         one.weight = of.ballot_weight(id, ballots);
-        if (table.shown_group(vote_.id, id) == "others") merged_weights.insert(one.weight);
+        if (is_merged(id)) merged_weights.insert(one.weight);
     }
     withholds_weights_ = merged_weights.size() > 1;
     for (auto& [id, one] : groups_)
-        if (!withholds_weights_ || table.shown_group(vote_.id, id) != "others")
-            one.shown_weight = to_double(one.weight);
+        if (!withholds_weights_ || !is_merged(id)) one.shown_weight = to_double(one.weight);
 }
 
 void vote_log_ballots::add_up() {

@@ -13,8 +13,8 @@ bool is_plain_sum(const item& vote);
 
 class vote_log_ballots {
 public:
-    // `in`, `replayed` and `of` must outlive this object. `table` decides which groups may be told apart.
-    vote_log_ballots(const voice& in, const chronicle& replayed, const log_table& table, const decision& of);
+    // `in`, `replayed` and `of` must outlive this object.
+    vote_log_ballots(const voice& in, const chronicle& replayed, const decision& of);
     vote_log_ballots(const vote_log_ballots&) = delete;
     vote_log_ballots& operator=(const vote_log_ballots&) = delete;
 
@@ -42,7 +42,7 @@ private:
     };
 
     void collect(const chronicle& replayed);
-    void weigh(const log_table& table, const decision& of);
+    void weigh(const workshop& state, const decision& of);
     void add_up();
     void sort();
     std::vector<rational> points_of(const marks& says) const;

@@ -94,10 +94,13 @@ public:
         add_heading();
         add_verdict();
         if (vote_.status == item_status::open) add_paragraph("warning", in_(words::is_open));
-        for (const std::string& text : content::beside_result(in_, vote_)) add_paragraph("notice", text);
+        add_paragraph("notice", content::conditions_text(in_, vote_));
+        for (const auto& [kind, text] : content::result_notes(in_, vote_))
+            add_paragraph("notice", text, fmt::format(R"( data-notice="{}")", kind));
         if (vote_.has_result()) add_chart();
         add_paragraph("counts", content::facts_line(in_, vote_, content::facts_for::document));
         add_paragraph("", content::quorum_met_text(in_, vote_));
+        add_paragraph("related", content::history_line_text(in_, vote_.history_line), " data-history");
         for (const std::string& text : content::related_vote_lines(in_, told_, vote_)) add_paragraph("related", text);
         add_paragraph("soft", in_.text(vote_.why.how));
         return {fmt::format("{}.one-page{{font-size:{}pt}}", one_page_style, height_.largest_font_size()),
@@ -105,9 +108,9 @@ public:
     }
 
 private:
-    void add_paragraph(std::string_view style, std::string_view text) {
+    void add_paragraph(std::string_view style, std::string_view text, std::string_view attributes = {}) {
         if (text.empty()) return;
-        html_ += fmt::format("<p class=\"{}\">{}</p>", style, prose(text));
+        html_ += fmt::format("<p class=\"{}\"{}>{}</p>", style, attributes, prose(text));
         height_.add_text(text, {});
     }
 
@@ -119,7 +122,7 @@ private:
         const std::string workshop = in_.text(told_.plan.title), question = in_.text(vote_.plan.title);
         std::vector<std::string> context;
         if (workshop != question) context.push_back(isolated(workshop));
-        if (vote_.rounds > 1) context.push_back(round_text(in_, vote_));
+        if (vote_.needs_round_number) context.push_back(round_text(in_, vote_));
         add_paragraph("kind", joined(context, " · "));
         add_paragraph("soft", content::voting_times_text(in_, told_, vote_));
         html_ += "<h1>" + struck_if(vote_.is_void(), bdi(question)) + "</h1>";

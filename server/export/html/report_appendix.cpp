@@ -43,7 +43,7 @@ std::string codes(const voice& in, const minutes& told) {
         "<tbody>";
     for (const decision& one : told.decisions) {
         if (one.status == item_status::waiting) continue;
-        html += "<tr><td class=\"num\">" + in.number(one.number) + "</td><td>" + left_to_right(one.plan.id) +
+        html += "<tr><td class=\"num\">" + in.number(one.listed_number) + "</td><td>" + left_to_right(one.plan.id) +
             "</td><td class=\"num\">" + in.number(std::uint64_t{one.round}) + void_mark(in, one) + "</td><td>" +
             entry_and_time(in, one.opened) + "</td><td>" + entry_and_time(in, one.closed) + "</td><td class=\"num\">" +
             in.number(one.ballots) + "</td><td class=\"num\">" + in.number(one.refused_ballots()) + "</td><td>" +
@@ -69,7 +69,7 @@ std::string parameters(const voice& in, const minutes& told) {
         std::string options;
         for (std::size_t i = 0; i < one.plan.option_ids.size(); ++i)
             options.append(i == 0 ? "\n" : ", ").append(std::to_string(i + 1) + " " + one.plan.option_ids[i]);
-        html += "<p class=\"parameters\">" + in.number(one.number) + ". " + bdi(in.text(one.plan.title)) +
+        html += "<p class=\"parameters\">" + in.number(one.listed_number) + ". " + bdi(in.text(one.plan.title)) +
             "</p><pre dir=\"ltr\">" + escaped(one.plan.method) + ": " + escaped(in_force(one.plan) + options) +
             "</pre>";
     }

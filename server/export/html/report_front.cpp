@@ -62,8 +62,8 @@ std::string line(const voice& in, const content::overview_row& row, bool has_cod
     const decision& of = *row.vote;
     std::string notes;
     for (const std::string& text : row.notes) notes += "<br><small>" + prose(text) + "</small>";
-    return "<tr data-vote=\"" + escaped(of.plan.id) + "\"><td class=\"num\">" + in.number(of.number) + "</td><td>" +
-        bdi(in.text(of.plan.title)) + notes + "</td><th scope=\"row\">" + prose(row.outcome) +
+    return "<tr data-vote=\"" + escaped(of.plan.id) + "\"><td class=\"num\">" + in.number(of.listed_number) +
+        "</td><td>" + bdi(in.text(of.plan.title)) + notes + "</td><th scope=\"row\">" + prose(row.outcome) +
         "</th><td class=\"ballots\">" + escaped(content::turnout_text(in, of)) + "</td>" +
         (has_codes ? "<td>" + (of.check.empty() ? "–" : left_to_right(of.check)) + "</td>" : "") + "</tr>";
 }

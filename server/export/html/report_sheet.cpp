@@ -51,7 +51,11 @@ std::string notes(const voice& in, const minutes& told, const decision& of) {
     if (const std::string note = content::conditions_text(in, of); !note.empty()) html += "<p>" + prose(note) + "</p>";
     if (of.status == item_status::open)
         html += "<p class=\"warning\">" + escaped(in(words::still_open, in.number(told.entries))) + "</p>";
+    if (!of.history_line.empty())
+        html += "<p data-history>" + prose(content::history_line_text(in, of.history_line)) + "</p>";
     for (const notice& one : of.notices) html += notice_html(in, one);
+    for (const auto& [kind, text] : content::earlier_motion_notes(in, of))
+        html += R"(<p class="notice" data-notice=")" + escaped(kind) + "\">" + prose(text) + "</p>";
     return html;
 }
 
@@ -116,7 +120,9 @@ std::string round_name(const voice& in, const decision& of) { return escaped(rou
 // A round that is not the vote's result: a line where it had no ballot.
 std::string other_round(const voice& in, const minutes& told, const decision& of) {
     if (of.status == item_status::waiting) return {};
-    std::string html = section(of, "sheet earlier") + "<h3>" + round_name(in, of) + "</h3>";
+    std::string html = section(of, "sheet earlier") + "<h3>" + round_name(in, of);
+    if (of.plan.title != told.of(of.plan.id)->plan.title) html += " · " + bdi(in.text(of.plan.title));
+    html += "</h3>";
     if (!of.has_result())
         return html + "<p class=\"facts\">" + prose(verdict_text(in, of)) + " · " +
             fact("closed", in(words::closed), moment(in, told, of.closed)) +
@@ -131,7 +137,7 @@ std::string other_round(const voice& in, const minutes& told, const decision& of
 
 std::string vote_sheet(
     const voice& in, const minutes& told, const std::vector<history_line>& history, const decision& of) {
-    std::string html = section(of, "sheet") + "<h2><span class=\"n\">" + in.number(of.number) + "</span> " +
+    std::string html = section(of, "sheet") + "<h2><span class=\"n\">" + in.number(of.listed_number) + "</span> " +
         struck_if(of.is_void(), bdi(in.text(of.plan.title))) + "</h2>";
     if (of.rounds > 1) html += "<p class=\"kind\">" + round_name(in, of) + "</p>";
     html += verdict_html(in, of) + notes(in, told, of) + facts(in, told, of) + vote_history(in, told, history, of) +

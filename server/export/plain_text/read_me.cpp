@@ -38,7 +38,8 @@ std::string read_me(const minutes& of, const time_zone& zone, bool proven, bool 
             all += "- " + in.text(one.plan.title) + "\n  " +
                 rule(one.status == item_status::closed ? without_isolates(outcome_text(in, one))
                                                        : std::string(status_name(in, one.status)));
-            for (const std::string& note : content::beside_result(in, one)) all += "  " + rule(without_isolates(note));
+            for (const std::string& note : content::beside_result_in_full(in, one))
+                all += "  " + rule(without_isolates(note));
         }
         all += "\n" + rule(in(contents));
         file("vote-log-" + language + ".xlsx", vote_log_is);
