@@ -9,6 +9,7 @@
  * @property {boolean} is_final its figures are a result, and no longer the count so far
  * @property {boolean} is_official
  * @property {boolean} is_annulled
+ * @property {boolean} is_numbered screens name it, because the vote has another round that counts
  * @property {boolean} has_totals it is closed with ballots, and they can be counted
  * @property {boolean} is_public the room may see its result
  * @property {string | null} check its check code, once it is closed
@@ -29,6 +30,7 @@ export function describeRound(item, number = currentRound(item)) {
     is_final: status === 'closed',
     is_official: !!record?.official,
     is_annulled: record?.void !== undefined,
+    is_numbered: !!record?.numbered,
     has_totals: !!record?.totals,
     is_public: !!(is_latest ? item.revealed : record?.public),
     check: (is_latest ? item.check : undefined) ?? record?.check ?? null,

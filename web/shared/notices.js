@@ -7,6 +7,7 @@ import { saidText } from './sheet.js';
  * @property {string} key
  * @property {string} text
  * @property {boolean} is_detail it is history, and does not change how the result reads
+ * @property {boolean} is_in_history_line a screen that prints that line leaves this notice out
  * @property {Record<string, string | undefined>} hooks its `data-` attributes
  */
 
@@ -23,6 +24,32 @@ export function noticesOf(i18n, item, round) {
     key: `${at} ${kind} ${option}`,
     text: saidText(i18n, item, message),
     is_detail: details,
+    is_in_history_line: kind === 'annulled-other-round' || kind === 'replaced-vote',
     hooks: { 'data-notice': kind, 'data-void': kind.startsWith('annulled') ? (option ?? 'round') : undefined },
   }));
+}
+
+/**
+ * The notices that a screen prints in addition to the history line.
+ * @param {import('./i18n.js').I18n} i18n @param {import('./wire.js').Item | null} item @param {number | null} round
+ */
+export const screenNoticesOf = (i18n, item, round) =>
+  noticesOf(i18n, item, round).filter(({ is_in_history_line }) => !is_in_history_line);
+
+/**
+ * The one line about the annulled votes before a round; "" if there were none.
+ * @param {import('./i18n.js').I18n} i18n @param {import('./wire.js').Item | null} item @param {number | null} round
+ */
+export function historyLine(i18n, item, round) {
+  const sentences = item?.rounds?.find((each) => each.round === round)?.history ?? [];
+  return item ? sentences.map((sentence) => saidText(i18n, item, sentence)).join(' ') : '';
+}
+
+/**
+ * The same for the whole room. While the round is open, it also asks the earlier voters to vote again.
+ * @param {import('./i18n.js').I18n} i18n @param {import('./wire.js').Item | null} item @param {number | null} round
+ */
+export function roomHistoryLine(i18n, item, round) {
+  const line = historyLine(i18n, item, round);
+  return line && item?.status === 'open' && round === item.round ? `${line} ${i18n.t('notice_vote_again')}` : line;
 }

@@ -1,6 +1,5 @@
 // A vote's status and verdict in words. Pure.
 
-import { isVoid } from '../shared/annulled.js';
 import { hasVerdict } from '../shared/decision.js';
 import { isByTables } from '../shared/projects.js';
 import { lags } from '../shared/result.js';
@@ -25,12 +24,12 @@ export function statusOf(i18n, { item, status, view, stands, earlier, round, tal
 }
 
 /**
- * Names the open round where people could think that they need not vote: beside an earlier round, or after an annulment.
+ * Names the open round where people could think that they need not vote: beside an earlier round.
  * @param {I18n} i18n @param {Scene} scene
  */
 export function openRoundText(i18n, { item, earlier }) {
   if (item?.status !== 'open' || isByTables(item) || isCards(item)) return '';
-  return earlier || isVoid(item, item.round - 1) ? i18n.t('round_open', { n: item.round }) : '';
+  return earlier ? i18n.t('round_open', { n: item.round }) : '';
 }
 
 /** What a closed round decided. @param {I18n} i18n @param {Scene} scene @returns {{text: string, tone: string} | null} */

@@ -1,6 +1,6 @@
 // The sentence that tells a listener what the wall shows now. The announcer decides whether and when it is said. Pure.
 
-import { noticesOf } from '../shared/notices.js';
+import { historyLine, screenNoticesOf } from '../shared/notices.js';
 import { isByTables } from '../shared/projects.js';
 import { isCards } from '../shared/stacks.js';
 import { turnoutText } from '../shared/turnout_text.js';
@@ -32,7 +32,8 @@ export function sentenceOf(scene, state, i18n) {
     return [
       statusOf(i18n, scene).text,
       verdict.text,
-      ...noticesOf(i18n, scene.item, scene.round).map(({ text }) => text),
+      ...screenNoticesOf(i18n, scene.item, scene.round).map(({ text }) => text),
+      historyLine(i18n, scene.item, scene.round),
     ]
       .filter(Boolean)
       .join('. ');

@@ -1,4 +1,4 @@
-import { noticesOf } from '../../shared/notices.js';
+import { screenNoticesOf } from '../../shared/notices.js';
 import { useProjector } from '../context.js';
 import { openRoundText, shortVerdictOf } from '../heading.js';
 import { secondOf } from '../texts.js';
@@ -22,13 +22,13 @@ export function Heading({ scene, state, title = scene.item?.title, brief = false
     second = brief || verdict ? null : secondOf(title, words.lang, state.workshop?.languages ?? []),
     lacks_quorum = scene.item?.in_favour && scene.tally?.result?.decision?.is === 'no-quorum',
     open_round = openRoundText(i18n, scene),
-    notices = noticesOf(i18n, scene.item, scene.round);
+    notices = screenNoticesOf(i18n, scene.item, scene.round);
   return (
     <header class="heading">
       <h1 class="question" data-length={LENGTHS.filter((length) => words.text.length > length).length}>
         <UserText words={words} />
       </h1>
-      {open_round && scene.earlier && <p class="pending">{i18n.t('earlier_round', { n: scene.round ?? 0 })}</p>}
+      {open_round && <p class="pending">{i18n.t('earlier_round', { n: scene.round ?? 0 })}</p>}
       {verdict && (
         <p
           class="verdict"

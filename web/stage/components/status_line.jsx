@@ -1,3 +1,5 @@
+import { describeRound } from '../../shared/current_round.js';
+import { roomHistoryLine } from '../../shared/notices.js';
 import { badgeText, secrecyOf } from '../../shared/secrecy.js';
 import { showsCheckCode } from '../../shared/purpose.js';
 import { coverageText } from '../../shared/result_status.js';
@@ -28,8 +30,8 @@ function VoteStatus({ scene, state, since }) {
       <p class="tag-status" data-status={is}>
         {text}
       </p>
-      {((item?.rounds?.length ?? 0) > 1 || (round ?? 1) > 1) && !isLookingBack(scene) && (
-        <p>{i18n.t('round', { n: round ?? 0 })}</p>
+      {item && round && describeRound(item, round).is_numbered && !isLookingBack(scene) && (
+        <p>{i18n.t('round', { n: round })}</p>
       )}
       {secrecy && (
         <p class="tag-secrecy" data-secrecy={secrecyOf(item)}>
@@ -51,7 +53,8 @@ function VoteStatus({ scene, state, since }) {
 export function StatusLine({ scene, state, since, children }) {
   const { i18n } = useProjector();
   const { workshop, room } = state,
-    { item, check, ends } = scene;
+    { item, check, ends } = scene,
+    history = roomHistoryLine(i18n, item, scene.round);
   return (
     <footer class="status-line">
       {item?.kind === 'vote' && <VoteStatus scene={scene} state={state} since={since} />}
@@ -72,6 +75,11 @@ export function StatusLine({ scene, state, since, children }) {
         {ends !== null && <Countdown ends={ends} seconds={state.items[item?.id ?? '']?.seconds} />}
         <Logos branding={workshop?.branding} size="small" />
       </div>
+      {history && (
+        <p class="history-line" data-history="" style={{ '--characters': history.length }}>
+          {history}
+        </p>
+      )}
     </footer>
   );
 }
