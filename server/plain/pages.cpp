@@ -30,6 +30,17 @@ const json& current_round(const json& vote) {
     return found == rounds.end() ? none : *found;
 }
 
+// Whether the voter had a ballot in an annulled round, and has not voted since.
+bool has_annulled_ballot(const json& vote, const json& you) {
+    const auto has_ballot = [&](const std::string& item, const json& round) {
+        return at(you, "entries").contains(item + "/" + at(round, "round").dump());
+    };
+    const json &earlier = at(current_round(vote), "earlier"), &rounds = at(vote, "rounds");
+    return std::ranges::any_of(earlier, [&](const json& one) { return has_ballot(text_at(one, "item"), one); }) &&
+        std::ranges::none_of(
+            rounds, [&](const json& one) { return !one.contains("void") && has_ballot(text_at(vote, "id"), one); });
+}
+
 // The ballot of `mine`. A table's sheets are as the facilitator corrected them, without what is hidden or annulled.
 json as_edited(const json& vote, const json& mine) {
     json ballot = at(mine, "ballot");
@@ -195,6 +206,7 @@ page pages::paper(const json& vote, const fields& entered, const std::string& no
     std::string form = hidden("key", key_) + hidden("round", at(vote, "round").dump()) +
         hidden("serial", entered.contains("serial") ? field(entered, "serial") : serial_);
     if (secrecy == "secret") form += paragraph("card", said(vote, words::secrecy_secret));
+    if (has_annulled_ballot(vote, you())) form += paragraph("kept", say_(words::repeat_annulled));
     if (secrecy == "secret" && at(vote, "round") > 1) form += paragraph("card", say_(words::secrecy_repeated));
     if (secrecy == "named" && !asks_name(vote)) form += paragraph("card", say_(words::secrecy_card));
     if (asks_name(vote))
@@ -291,7 +303,8 @@ std::string pages::heading(const json& vote) const {
     std::string status;
     if (vote.contains("status") && !(is_survey() && is_open(vote)))
         status = say_(verb(vote, is_open(vote) ? words::open : is_closed(vote) ? words::closed : words::soon));
-    if (whole_at(vote, "round") > 1) status += " · " + say_.counted(words::round, whole_at(vote, "current"));
+    if (current_round(vote).contains("numbered"))
+        status += " · " + say_.counted(words::round, whole_at(vote, "current"));
     return paragraph(is_open(vote) ? "pill open" : "pill", status) + element("h1", {}, say_.text(at(vote, "title"))) +
         paragraph("soft note", with_links(say_.text(at(vote, "note")))) +
         (vote.contains("image")
@@ -313,6 +326,8 @@ std::string pages::fate(const json& vote, const json& mine) const {
         return paragraph(has_voted ? "counted" : "soft", said(vote, has_voted ? words::counted : words::closed_none)) +
             check;
     }
+    if (mine.is_null() && is_closed(vote) && has_annulled_ballot(vote, you()))
+        return paragraph("kept", say_(words::earlier_not_counted)) + check;
     if (mine.is_null()) return paragraph("soft", is_closed(vote) ? said(vote, words::closed_none) : "") + check;
     std::string html;
     if (current.contains("void"))

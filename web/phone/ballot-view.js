@@ -81,7 +81,7 @@ export function createBallotView(context, item) {
       }
       setAttr(root, 'data-paper', kind ? 'there' : 'coming');
       setText(round, i18n.t('round', { n: now.round }));
-      setShown(round, now.round > 1);
+      setShown(round, !!now.rounds?.[now.round - 1]?.numbered);
       question.update(now);
       setText(rule, kind?.rule(i18n, now) ?? '');
       setShown(rule, !how.sent && !!kind?.rule(i18n, now));

@@ -1,5 +1,6 @@
 // The chips above a question: whether its vote is open or closed, and which round is shown.
 
+import { describeRound } from '../shared/current_round.js';
 import { el, setAttr, setShown, setText } from '../shared/dom.js';
 
 /** @typedef {import('../shared/wire.js').Item} Item */
@@ -20,8 +21,9 @@ export function createMeta(i18n) {
       setShown(status, !!text);
       setAttr(status, 'class', is_marked ? 'chip chip-counted' : 'chip');
       setText(round, i18n.t('round', { n: shown_round }));
-      setShown(round, item.round > 1);
-      setShown(root, !!text || item.round > 1);
+      const { is_numbered } = describeRound(item, shown_round);
+      setShown(round, is_numbered);
+      setShown(root, !!text || is_numbered);
     },
   };
 }

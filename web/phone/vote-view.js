@@ -1,11 +1,11 @@
 // A vote on the phone: a ballot (ballot-view.js) that can be sent. Then the slip takes the paper's place until the voter takes it up
 // again.
 
-import { isVoid } from '../shared/annulled.js';
 import { showsEachBallot } from '../shared/batches.js';
 import { el, setAttr, setClass, setShown, setText, setVar } from '../shared/dom.js';
 import { turnoutText } from '../shared/turnout_text.js';
 import { tallyOf } from '../shared/store.js';
+import { annulledBallotOf } from './annulled_ballot.js';
 import { createBallotView } from './ballot-view.js';
 import { buttonElement } from './dock.js';
 import { createOutcome } from './later.js';
@@ -98,6 +98,15 @@ export function createVoteView(context, voting, item, ballot = createBallotView(
   /** A vote by name waits for the name; the server would refuse it. @returns {Saying|null} */
   const nameless = () => (takeName(ballot.item, session) ? null : ['refused_name_needed']);
 
+  /** @param {Item} vote @param {import('../shared/wire.js').EarlierRound} earlier the round that has the voter's ballot */
+  function annulledText({ options = [] }, { same_question, added }) {
+    const names = options
+        .filter(({ id }) => added.includes(id))
+        .map(({ text }) => `\u2068${i18n.pick(text).text}\u2069`),
+      is_listed = same_question && names.length > 0 && names.length < options.length;
+    return `${i18n.t('repeat_annulled')} ${is_listed ? i18n.t('repeat_added', { options: names.join(' · ') }) : ''}`;
+  }
+
   /** @param {Action} action */
   function ask(action) {
     if (!questions[action]) return actions[action]();
@@ -154,11 +163,10 @@ export function createVoteView(context, voting, item, ballot = createBallotView(
       setAttr(root, 'data-state', standing.name);
       setAttr(root, 'data-sent', sent);
       setText(memory, i18n.t('memory'));
-      const why_repeated = isVoid(now_item, round - 1)
-          ? 'repeat_annulled'
-          : round === 1 && now_item.replaces && 'repeat_changed',
-        why_again = standing.was_late ? 'unsent' : why_repeated;
-      setText(repeated, why_again ? i18n.t(why_again) : '');
+      const annulled = annulledBallotOf(voting.receipts(), now_item, round),
+        why_again = standing.was_late ? i18n.t('unsent') : annulled ? annulledText(now_item, annulled) : '';
+      setText(repeated, why_again);
+      setAttr(repeated, 'data-part', annulled ? 'annulled-ballot' : null);
       setShown(repeated, !!why_again && !standing.mine && !standing.pending);
       setText(live, i18n.t('live_notice'));
       setShown(live, !sent && showsEachBallot(state, now_item));

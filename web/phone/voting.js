@@ -1,6 +1,7 @@
 // My votes while they are made: a draft for each item and round, kept in storage until the server has answered, and what
 // became of what I sent. It decides which of the four states the phone shows: draft, kept, counted or refused.
 
+import { annulledBallotOf } from './annulled_ballot.js';
 import { DRAFTS, createDrafts, keyOf } from './drafts.js';
 
 const RECEIPTS = 'receipts'; // what they were answered with, likewise
@@ -65,13 +66,27 @@ export function createVoting(storage, outbox, kindOf) {
   /** A ballot as it is sent. @param {Item} item @param {Ballot|null|undefined} ballot */
   const finished = (item, ballot) => kindOf(item)?.finished?.(fitting(item, ballot)) ?? fitting(item, ballot);
 
-  /** What was not sent in a vote moves to the ballot that replaces it, where its options still exist. @param {Item} item */
+  /**
+   * After an annulment, what was entered for the same question becomes the new round's draft, where its options still exist.
+   * A secret ballot that was sent is never shown again.
+   * @param {Item} item
+   */
   function inheritDraft(item) {
-    const drafts = storage.get(DRAFTS) ?? {};
-    for (const key of Object.keys(drafts).filter((one) => one.startsWith(`${item.replaces}/`))) {
-      if (!storage.get(SENT)?.[key] && !drafts[keyOf(item, 1)]) keep(DRAFTS, keyOf(item, 1), drafts[key]);
-      keep(DRAFTS, key, null);
+    const earlier = item.rounds?.[item.round - 1]?.earlier ?? [],
+      key = keyOf(item, item.round),
+      receipts = storage.get(RECEIPTS) ?? {},
+      offer = (/** @type {Ballot|undefined} */ ballot) =>
+        ballot && !storage.get(DRAFTS)?.[key] && keep(DRAFTS, key, ballot);
+    for (const [old_key, draft] of Object.entries(storage.get(DRAFTS) ?? {})) {
+      const [id, round] = old_key.split('/'),
+        source = earlier.find((one) => one.item === id && (id !== item.id || one.round === Number(round)));
+      if (!source && id !== item.replaces) continue;
+      if (source?.same_question !== false && !receipts[old_key]?.secret) offer(draft);
+      keep(DRAFTS, old_key, null);
     }
+    const annulled = annulledBallotOf(receipts, item, item.round),
+      sent_key = annulled?.same_question && keyOf({ id: annulled.item }, annulled.round);
+    if (sent_key && item.secrecy !== 'secret' && !receipts[sent_key].secret) offer(storage.get(SENT)?.[sent_key]);
   }
 
   /** When a vote is reopened, a ballot that came too late is an unsent draft again. @param {Item} item @param {number} round */
@@ -85,7 +100,7 @@ export function createVoting(storage, outbox, kindOf) {
   return {
     /** @param {Item} item @param {number} round @param {Mine|undefined} counted @returns {Standing} */
     standing(item, round, counted) {
-      if (item.replaces) inheritDraft(item);
+      if (item.status === 'open') inheritDraft(item);
       const key = keyOf(item, round),
         kept = storage.get(DRAFTS)?.[key];
       const pending = outbox.waiting(item.id, round),

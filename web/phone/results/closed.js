@@ -1,12 +1,13 @@
 // After the vote: closed, with what I voted and whether it counted.
 
-import { el, setAttr, setText } from '../../shared/dom.js';
+import { el, setAttr, setShown, setText } from '../../shared/dom.js';
 import { showsCheckCode } from '../../shared/purpose.js';
 import { staysHidden } from '../../shared/result_status.js';
 import { tallyOf } from '../../shared/store.js';
 import { createMeta } from '../meta.js';
 import { createQuestion } from '../paper.js';
 import { checkOf, createCode } from '../parts.js';
+import { createAnnulledNotice } from './annulled_notice.js';
 import { standingIn } from './ballot_status.js';
 import { createOwn } from './own.js';
 
@@ -20,6 +21,7 @@ export function createClosedView(context, voting) {
     meta = createMeta(i18n),
     question = createQuestion(i18n);
   const lead = el('p', { class: 'lead', 'data-closed': '' }),
+    annulled = createAnnulledNotice(i18n, voting),
     own = createOwn(context),
     wait = el('p', { class: 'soft' });
   const check = createCode('check');
@@ -29,6 +31,7 @@ export function createClosedView(context, voting) {
     meta.root,
     question.root,
     lead,
+    annulled.root,
     own.root,
     wait,
     check.root,
@@ -38,7 +41,9 @@ export function createClosedView(context, voting) {
     /** @param {State} state @param {View} view @param {{now: number, local: number}} clock */
     update(state, { item, round }, { local }) {
       if (!item) return;
-      const { name, notice, unsent } = own.update(item, standingIn(voting, state, item, round), local);
+      const standing = standingIn(voting, state, item, round),
+        { name, notice, unsent } = own.update(item, standing, local);
+      setShown(lead, !annulled.update(item, round, standing));
       setAttr(root, 'data-state', name);
       meta.update(item, round, i18n.t('closed'));
       question.update(item);

@@ -8,6 +8,7 @@ import { chartOf, isRanked } from '../../shared/chart_model.js';
 import { createDecision, hasVerdict } from '../../shared/decision.js';
 import { el, keyed, setAttr, setShown, setText, setWords } from '../../shared/dom.js';
 import { createNoticeList } from '../../shared/notice_list.js';
+import { historyLine, screenNoticesOf } from '../../shared/notices.js';
 import { toNumber } from '../../shared/numbers.js';
 import { abstentionsIn } from '../../shared/paper.js';
 import { showsCheckCode } from '../../shared/purpose.js';
@@ -36,12 +37,13 @@ export function createResults(context) {
     make = /** @type {unknown} */ (null);
   const decision = createDecision(i18n),
     base = el('p', { class: 'soft small num', 'data-base': '' }),
+    history = el('p', { class: 'soft small', 'data-history': '' }),
     coverage = el('p', { class: 'notice', 'data-coverage': '' }),
     none = el('p', { class: 'soft', 'data-pending': '' });
   const receipt = createCode('receipt'),
     check = createCode('check'),
     codes = el('div', { class: 'codes' }, receipt.root, check.root),
-    notices = createNoticeList(i18n);
+    notices = createNoticeList(i18n, screenNoticesOf);
   /** `chosen` on this phone holds until the projector changes to or from the groups. */
   let by_group = { room: false, chosen: false };
   const breakdown = createBreakdown(i18n),
@@ -62,6 +64,7 @@ export function createResults(context) {
     place,
     breakdown.root,
     base,
+    history,
     codes,
   );
 
@@ -118,6 +121,8 @@ export function createResults(context) {
       setText(none, pending || i18n.t(isVoid(item, round) ? 'history_hidden' : 'no_result'));
       setText(base, result && tally ? baseText(i18n, item, tally, final) : '');
       setShown(base, base.textContent !== '');
+      setText(history, historyLine(i18n, item, round));
+      setShown(history, history.textContent !== '');
       if (result && tally) {
         const createFigure = kindOf(item)?.createFigure ?? figureFor(item);
         if (make !== createFigure || !figure) {

@@ -1,7 +1,8 @@
 // A question that will open soon, for reading ahead.
 
-import { el, keyed } from '../../shared/dom.js';
+import { el, keyed, setShown, setText } from '../../shared/dom.js';
 import { isNumberQuestion } from '../../shared/histogram.js';
+import { annulledBallotOf } from '../annulled_ballot.js';
 import { createMeta } from '../meta.js';
 import { seedOf, shownOptions } from '../order.js';
 import { createQuestion, showText, textElements } from '../paper.js';
@@ -10,8 +11,9 @@ import { createQuestion, showText, textElements } from '../paper.js';
 export function createSoonView({ i18n, session }) {
   const meta = createMeta(i18n),
     question = createQuestion(i18n),
+    annulled = el('p', { class: 'notice', 'data-part': 'annulled-ballot' }),
     list = el('ol', { class: 'preview' });
-  const root = el('section', { class: 'view', 'data-view': 'waiting' }, meta.root, question.root, list);
+  const root = el('section', { class: 'view', 'data-view': 'waiting' }, meta.root, question.root, annulled, list);
   return {
     root,
     /** @param {import('../../shared/store.js').State} state @param {import('../view.js').View} view */
@@ -20,6 +22,8 @@ export function createSoonView({ i18n, session }) {
       const others_vote = item.status === 'open';
       meta.update(item, round, i18n.t(others_vote ? 'open' : 'soon'), others_vote);
       question.update(item);
+      setText(annulled, i18n.t('repeat_annulled'));
+      setShown(annulled, !others_vote && !!annulledBallotOf(session.voting.receipts(), item, round));
       keyed(
         list,
         isNumberQuestion(item) ? [] : shownOptions(item, seedOf(session.storage)),

@@ -5,6 +5,7 @@ import { el, setAttr, setShown, setText } from '../../shared/dom.js';
 import { isCards } from '../../shared/stacks.js';
 import { createMeta } from '../meta.js';
 import { createQuestion } from '../paper.js';
+import { createAnnulledNotice } from './annulled_notice.js';
 import { createResults } from './outcome.js';
 import { standingIn } from './ballot_status.js';
 import { createOwn } from './own.js';
@@ -17,6 +18,7 @@ export function createResultsView(context, voting) {
     meta = createMeta(i18n),
     question = createQuestion(i18n),
     late_change = el('p', { class: 'notice', 'data-late-change': '' }),
+    annulled = createAnnulledNotice(i18n, voting),
     own = createOwn(context),
     results = createResults(context);
   const root = el(
@@ -25,6 +27,7 @@ export function createResultsView(context, voting) {
     meta.root,
     question.root,
     late_change,
+    annulled.root,
     own.root,
     results.root,
   );
@@ -40,6 +43,7 @@ export function createResultsView(context, voting) {
       // What was not counted is said here too; a counted vote is marked on the bars. Among a hundred ideas nobody looks for their own.
       const { name, notice } = own.update(item, standing, local, (shown) => shown !== 'counted' || has_slip);
       setAttr(root, 'data-state', name);
+      setShown(own.root, !annulled.update(item, round, standing));
       setShown(late_change, !!notice);
       setText(late_change, notice && i18n.t(notice));
       // A secret choice has no mark on the bars, so its slip is shown too, but after them.
