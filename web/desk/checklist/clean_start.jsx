@@ -4,7 +4,7 @@ import { itemsInOrder, openVotes } from '../../shared/store.js';
 import { ConfirmDialog, showDialog } from '../components/dialog.jsx';
 import { TextList, UserText } from '../components/text.jsx';
 import { askOrThrow } from '../state/ask.js';
-import { ballotsIn } from '../state/ui.js';
+import { ballotsInWorkshop, isOwnTest } from './own_test.js';
 
 /** @param {Desk} desk */
 export function openCleanStart(desk) {
@@ -16,15 +16,24 @@ export function openCleanStart(desk) {
     desk.change({ selected: null, round: null, carry: null, passed: [] });
   }
   showDialog(desk, () => {
-    const ballots = itemsInOrder(desk.state)
-      .flatMap((item) => (item.rounds ?? []).map(({ round }) => ballotsIn(desk.state, item, round)))
-      .reduce((sum, count) => sum + count, 0);
+    const ballots = ballotsInWorkshop(desk.state),
+      is_own_test = isOwnTest(desk.state);
     const carried = itemsInOrder(desk.state)
       .map((item) => ({ item, options: (item.options ?? []).filter(({ from }) => from || item.runoff_of) }))
       .filter(({ options }) => options.length > 0);
     return (
-      <ConfirmDialog name="clean-start" title={t('clean_start')} label={t('clean_start_sure')} tone="danger" run={run}>
-        <p class="start-warning">{t('clean_start_clears', { participants: desk.state.room.voters, ballots })}</p>
+      <ConfirmDialog
+        name="clean-start"
+        title={t(is_own_test ? 'clear_test' : 'clean_start')}
+        label={t('clean_start_sure')}
+        tone={is_own_test ? 'act' : 'danger'}
+        run={run}
+      >
+        {is_own_test ? (
+          <p>{t('clear_test_clears', { ballots })}</p>
+        ) : (
+          <p class="start-warning">{t('clean_start_clears', { participants: desk.state.room.voters, ballots })}</p>
+        )}
         {carried.length > 0 && <p>{t('clean_start_removes')}</p>}
         {carried.map(({ item, options }) => (
           <section key={item.id} data-part="removed-options">
@@ -32,8 +41,17 @@ export function openCleanStart(desk) {
             <TextList class="next-ballot-existing" texts={options.map(({ text }) => text)} />
           </section>
         ))}
-        <p>{t('clean_start_keeps')}</p>
+        {!is_own_test && <p>{t('clean_start_keeps')}</p>}
       </ConfirmDialog>
     );
   });
 }
+
+/** The button that Present shows during the facilitator's own test. It has no key. @param {Desk} desk @returns {ButtonProps | false} */
+export const clearTestButton = (desk) =>
+  isOwnTest(desk.state) && {
+    act: 'clear-test',
+    label: desk.t('clear_test'),
+    icon: 'round',
+    run: () => openCleanStart(desk),
+  };

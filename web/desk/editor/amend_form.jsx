@@ -11,6 +11,8 @@ import { ErrorText } from '../components/text.jsx';
 import { withNewIds } from '../prepare/item_draft.js';
 import { tidy } from '../prepare/texts.js';
 import { isLocked, savedDefinition } from '../prepare/undo.js';
+import { titleCommands, voteAgainChoices } from '../present/vote_again.js';
+import { voteAgainWith } from '../present/vote_again_dialog.jsx';
 import { hasBallots } from '../state/ui.js';
 import { marksCommand } from '../translations/edits.js';
 import { byLanguage, titleLanguages } from '../translations/languages.js';
@@ -48,10 +50,6 @@ function commandsFor(state, wanted, current, changes_meaning) {
   );
 }
 
-/** A workshop that is named after the question follows its correction. @param {State} state @param {Definition} wanted @param {Definition} current @returns {Act[]} */
-const titleCommands = ({ workshop }, { title }, current) =>
-  isEqual(workshop?.title, current.title) && !isEqual(title, current.title) ? [{ do: 'agenda', what: { title } }] : [];
-
 /** @param {{item: Item}} props as it was when the form opened */
 function AmendForm({ item }) {
   const desk = useDesk(),
@@ -88,7 +86,7 @@ function AmendForm({ item }) {
     if (conflicts.length > 0 && !(winner && isEqual(conflicts, asked))) return (setAsked(conflicts), false);
     const answer = await desk.editor.apply([
       ...commandsFor(desk.state, value, current, changes_meaning),
-      ...titleCommands(desk.state, value, current),
+      ...titleCommands(desk.state, current.title, value.title),
     ]);
     if (!answer.done) setError(answer.text ?? t('no_answer'));
     return answer.done;
@@ -116,14 +114,25 @@ function AmendForm({ item }) {
     );
   }
 
-  const is_reworded = tidied.some((text, at) => at > 0 && changesMeaning(before[at], text));
+  const is_reworded = tidied.some((text, at) => changesMeaning(before[at], text)),
+    offers_vote_again =
+      (is_reworded || changes_meaning) &&
+      hasBallots(desk.state, item) &&
+      voteAgainChoices(desk.state, item).includes('options');
   return (
     <Dialog
       name="amend"
       wide
       title={t('amend_title')}
       footer={<ErrorText>{error}</ErrorText>}
-      actions={[{ act: 'save', label: t('save'), tone: 'act', run: save }]}
+      actions={[
+        offers_vote_again && {
+          act: 'amend-vote-again',
+          label: `${t('act_vote_again')}…`,
+          run: () => voteAgainWith(desk, item, /** @type {Item} */ (withTexts(opened, tidied))),
+        },
+        { act: 'save', label: t('save'), tone: 'act', run: save },
+      ]}
     >
       <p class="soft">{t(hasBallots(desk.state, item) ? 'amend_locked' : 'amend_free')}</p>
       <table class="amend-table">
@@ -151,8 +160,10 @@ function AmendForm({ item }) {
             {t('amend_source')}
           </p>
         )}
-        {is_reworded && isLocked(desk.state, desk.state.items[item.id]) && (
-          <p class="draft-notice">{t('amend_meaning')}</p>
+        {((is_reworded && isLocked(desk.state, desk.state.items[item.id])) || offers_vote_again) && (
+          <p class="draft-notice">
+            {t('amend_meaning')} {offers_vote_again && t('amend_vote_again')}
+          </p>
         )}
       </div>
       {asked.length > 0 && <Conflicts conflicts={asked} onAnswer={async (winner) => (await save(winner)) && close()} />}

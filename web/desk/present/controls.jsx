@@ -1,6 +1,7 @@
 // The next step in one large button that never moves, and the other steps beside it.
 
 import { currentRound } from '../../shared/current_round.js';
+import { clearTestButton } from '../checklist/clean_start.jsx';
 import { Button, Buttons, IconButton } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { Menu } from '../components/menu.jsx';
@@ -55,7 +56,7 @@ export function Controls({ item, offers_details }) {
         {forward && <IconButton {...forward} icon="next" />}
       </div>
       <div class="acts-more">
-        <Buttons list={beside} />
+        <Buttons list={[...beside, clearTestButton(desk)]} />
         <Menu
           act="more-steps"
           tone="plain"

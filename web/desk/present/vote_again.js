@@ -7,6 +7,7 @@ import { randomId } from '../../shared/random_id.js';
 import { hasCosts } from '../editor/catalogue.js';
 import { randomSuffix, withIds } from '../editor/ids.js';
 import { definitionOf } from '../editor/item_definition.js';
+import { isEqual } from '../editor/merge_edit.js';
 import { bulletsOf } from '../paste/list/bullets.js';
 import { numberAt } from '../paste/list/numbers.js';
 import { listed } from '../paste/list/read_list.js';
@@ -20,11 +21,12 @@ import { ballotsIn, canReopen, hasBallots } from '../state/ui.js';
 /** @typedef {{text: string, detail: string}} Entry an option as it is edited */
 /** @typedef {'test' | 'options' | 'round'} Choice */
 
-/** A budget's options need costs, and those of a motion, a runoff or a review are fixed. @param {State} state @param {Item} item */
-const hasEditableList = (state, item) =>
-  !!item.options?.length &&
-  !(item.in_favour || item.runoff_of || state.workshop?.review_of) &&
-  !(isByTables(item) || isNumberQuestion(item) || (item.form && hasCosts(item.form)));
+/** A runoff and a review take their wording from elsewhere. @param {State} state @param {Item} item */
+const hasOwnWording = (state, item) => !item.runoff_of && !state.workshop?.review_of && !isByTables(item);
+
+/** A budget's options need costs, and those of a motion are fixed. @param {Item} item */
+export const hasEditableList = (item) =>
+  !!item.options?.length && !item.in_favour && !isNumberQuestion(item) && !(item.form && hasCosts(item.form));
 
 /** @param {State} state @param {Item} item @param {number} round */
 export const ballotsToAnnul = (state, item, round) => (isVoid(item, round) ? 0 : ballotsIn(state, item, round));
@@ -38,7 +40,7 @@ export function voteAgainChoices(state, item) {
   /** @type {Record<Choice, boolean>} */
   const offered = {
     test: ballotsToAnnul(state, item, item.round) > 0,
-    options: hasEditableList(state, item) && isLocked(state, item),
+    options: hasOwnWording(state, item) && (hasEditableList(item) ? isLocked(state, item) : hasBallots(state, item)),
     round: can_add_round,
   };
   return /** @type {Choice[]} */ (Object.keys(offered)).filter((choice) => offered[choice]);
@@ -52,16 +54,7 @@ export const voteAgainLabel = (state, item) =>
 export const needsTypedReason = ({ in_favour, role, params }) =>
   !!in_favour || role === 'election' || params?.quorum !== undefined || params?.majority !== undefined;
 
-/** The facilitator's own phone, and perhaps a colleague's. */
-const TEST_PHONES_MAX = 2;
-
-/** Whether nothing has happened but a test of this vote, so that a clean start loses nothing else. @param {State} state @param {Item} item */
-export const isOnlyTest = (state, item) =>
-  state.room.voters > 0 &&
-  state.room.voters <= TEST_PHONES_MAX &&
-  Object.values(state.items).every(
-    (other) => other.id === item.id || other.kind !== 'vote' || !hasBallots(state, other),
-  );
+const newVoteId = () => `vote-${randomId().slice(0, 8)}`;
 
 /** @param {string} text */
 const asLine = (text) => text.replace(/\s+/gu, ' ').trim();
@@ -141,13 +134,34 @@ export function withEntries(state, item, entries, textOf) {
   const withoutRemoved = (by_path) =>
     by_path && Object.fromEntries(Object.entries(by_path).filter(([path]) => isUnchanged(path)));
   const changes = {
-    id: `vote-${randomId().slice(0, 8)}`,
+    id: newVoteId(),
     params: fittedParams(item, options.length),
     outdated: withoutRemoved(item.outdated),
     originals: withoutRemoved(item.originals),
   };
   return { ...definitionOf(item, changes), options };
 }
+
+/**
+ * A vote with another question. Its translations are those that were typed with it.
+ * @param {Record<string, any>} what a definition @param {T} title @returns {Record<string, any>} a definition with a new id
+ */
+export function withQuestion(what, title) {
+  /** @param {Record<string, unknown> | undefined} by_path */
+  const withoutTitle = (by_path) =>
+    by_path && Object.fromEntries(Object.entries(by_path).filter(([path]) => path !== 'title'));
+  return {
+    ...what,
+    id: newVoteId(),
+    title,
+    outdated: withoutTitle(what.outdated),
+    originals: withoutTitle(what.originals),
+  };
+}
+
+/** A workshop that is named after the question follows its correction. @param {State} state @param {T} before @param {T} title @returns {Act[]} */
+export const titleCommands = ({ workshop }, before, title) =>
+  isEqual(workshop?.title, before) && !isEqual(title, before) ? [{ do: 'agenda', what: { title } }] : [];
 
 /** The command that annuls the latest round and adds the next one. @param {Item} item @param {T} reason @returns {Act} */
 export const repeatCommand = ({ id, round }, reason) => ({ do: 'void', item: id, round, text: reason, then: 'repeat' });

@@ -3,11 +3,16 @@
 import { useState } from 'preact/hooks';
 import { currentRound } from '../../shared/current_round.js';
 import { isHiddenOption } from '../../shared/hidden_option.js';
+import { languageName } from '../../shared/language_choice.js';
 import { openCleanStart } from '../checklist/clean_start.jsx';
+import { hasOnlyTestPhones, isOwnTest } from '../checklist/own_test.js';
 import { useDesk } from '../components/context.js';
 import { Dialog } from '../components/dialog.jsx';
 import { Checkbox, TextField } from '../components/fields.jsx';
 import { OPTIONS_MAX } from '../editor/draft.js';
+import { definitionOf } from '../editor/item_definition.js';
+import { isEqual } from '../editor/merge_edit.js';
+import { tidy } from '../prepare/texts.js';
 import { askOrThrow } from '../state/ask.js';
 import { canReopen, hasBallots, isWritten } from '../state/ui.js';
 import { verbOf } from '../state/verbs.js';
@@ -17,21 +22,58 @@ import {
   ballotsToAnnul,
   entriesIn,
   entryOf,
-  isOnlyTest,
+  hasEditableList,
   listOf,
   needsTypedReason,
   repeatCommand,
   replacementCommands,
   strayDetail,
+  titleCommands,
   voteAgainChoices,
   voteAgainLabel,
   withEntries,
+  withQuestion,
 } from './vote_again.js';
 
 /** @typedef {import('./vote_again.js').Choice} Choice */
 
-/** By a vote's id and its list, the edited list of a dialog that was closed with Escape or its close button. @type {Map<string, string>} */
+/** @typedef {{title: T, list: string}} Edit the question and the options as they are typed */
+
+/** The edits of dialogs that were closed with Escape or the close button, by `keyOf`. @type {Map<string, Edit>} */
 const unfinished = new Map();
+
+/** @param {Item} item */
+const keyOf = ({ id, title, options }) => JSON.stringify([id, title, options]);
+
+/** @param {Desk} desk @param {Pick<Item, 'title' | 'options'>} vote @returns {Edit} */
+function editOf({ i18n }, { title, options = [] }) {
+  const entries = options.map((option) => entryOf(option, (text) => i18n.pick(text).text));
+  return { title, list: listOf(entries.filter(({ text }) => !isHiddenOption(text))) };
+}
+
+/** Opens the dialog with wording that was typed elsewhere. @param {Desk} desk @param {Item} item @param {Pick<Item, 'title' | 'options'>} reworded */
+export function voteAgainWith(desk, item, reworded) {
+  unfinished.set(keyOf(item), editOf(desk, reworded));
+  setTimeout(desk.dialogs.round, 0, item);
+}
+
+/** A translated question has a field for each language. @param {{title: T, onChange: (title: T) => void}} props */
+function QuestionFields({ title, onChange }) {
+  const { t } = useDesk();
+  if (typeof title === 'string')
+    return <TextField name="new-question" label={t('question')} value={title} onChange={onChange} />;
+  const wordings = Object.entries(/** @type {Record<string, string>} */ (title));
+  return wordings.map(([lang, text]) => (
+    <TextField
+      key={lang}
+      name="new-question"
+      lang={lang}
+      label={wordings.length > 1 ? `${t('question')} · ${languageName(lang)}` : t('question')}
+      value={text}
+      onChange={(typed) => onChange({ ...title, [lang]: typed })}
+    />
+  ));
+}
 
 /**
  * The commands name the round that was in view when the dialog opened, so that a change on another console refuses them.
@@ -46,31 +88,52 @@ export function VoteAgainDialog({ item }) {
     // No choice that annuls a result is selected for the facilitator.
     [choice, setChoice] = useState(choices.find((one) => one === 'round' || !annuls)),
     old = (item.options ?? []).map((option) => entryOf(option, textOf)),
-    key = `${item.id}\n${listOf(old)}`,
-    [list, setList] = useState(unfinished.get(key) ?? listOf(old.filter(({ text }) => !isHiddenOption(text)))),
+    key = keyOf(item),
+    [edit, setEdit] = useState(unfinished.get(key) ?? editOf(desk, item)),
     [reason, setReason] = useState('');
-  const entries = entriesIn(list, old),
+  const has_list = hasEditableList(item),
+    entries = entriesIn(edit.list, old),
     lines = entries.map(({ text }) => text),
     title = t(voteAgainLabel(state, state.items[item.id] ?? item)),
     asks_reason = annuls && !!choice && choice !== 'round' && needsTypedReason(item),
-    offers_clean_start = choice === 'test' && isOnlyTest(state, item),
     ballots = ballotsToAnnul(state, state.items[item.id] ?? item, currentRound(item));
+
+  /** @param {Partial<Edit>} part */
+  function change(part) {
+    unfinished.set(key, { ...edit, ...part });
+    setEdit({ ...edit, ...part });
+  }
+
+  /** The vote with the edited list. @throws {Error} with what the facilitator must still correct */
+  function withNewList() {
+    const repeated = lines.find((line, at) => lines.indexOf(line) < at);
+    if (repeated) throw new Error(t('again_equal_options', { text: repeated }));
+    const stray = strayDetail(entries, old);
+    if (stray) throw new Error(t('again_stray_detail', { text: stray }));
+    if (lines.length < Math.min(2, old.length)) throw new Error(t('carry_too_few'));
+    if (lines.length > OPTIONS_MAX) throw new Error(t('wrong_too_many_options'));
+    return withEntries(state, item, entries, textOf);
+  }
 
   /** @returns {Act[]} @throws {Error} with what the facilitator must still correct */
   function commands() {
     if (!choice) throw new Error(t('again_choose'));
     if (choice === 'round') return [{ do: 'round', item: item.id }];
     if (asks_reason && reason.trim() === '') throw new Error(t('void_no_reason'));
-    const text = asks_reason ? reason.trim() : stockReason(desk, `repeated_for_${choice}`);
-    if (choice === 'test') return [repeatCommand(item, text)];
-    const repeated = lines.find((line, at) => lines.indexOf(line) < at);
-    if (repeated) throw new Error(t('again_equal_options', { text: repeated }));
-    const stray = strayDetail(entries, old);
-    if (stray) throw new Error(t('again_stray_detail', { text: stray }));
-    if (lines.length < 2) throw new Error(t('carry_too_few'));
-    if (lines.length > OPTIONS_MAX) throw new Error(t('wrong_too_many_options'));
-    if (listOf(entries) === listOf(old)) throw new Error(t('again_same_list'));
-    return replacementCommands(state, state.items[item.id], withEntries(state, item, entries, textOf), text);
+    const reasonOr = (/** @type {string} */ stock) => (asks_reason ? reason.trim() : stockReason(desk, stock));
+    if (choice === 'test') return [repeatCommand(item, reasonOr('repeated_for_test'))];
+    const question = isEqual(edit.title, item.title) ? item.title : tidy(edit.title);
+    if (!question) throw new Error(t('again_no_question'));
+    const is_reworded = !isEqual(question, item.title),
+      has_new_list = has_list && listOf(entries) !== listOf(old);
+    if (!is_reworded && !has_new_list) throw new Error(t('again_unchanged'));
+    const listed = has_new_list ? withNewList() : definitionOf(item, {}),
+      what = is_reworded ? withQuestion(listed, question) : listed,
+      text = reasonOr(is_reworded ? 'repeated_for_question' : 'repeated_for_options');
+    return [
+      ...replacementCommands(state, state.items[item.id], what, text),
+      ...titleCommands(state, item.title, question),
+    ];
   }
 
   async function confirm() {
@@ -79,8 +142,8 @@ export function VoteAgainDialog({ item }) {
     const { items } = desk.state,
       next = items[items[item.id].replaced_by ?? item.id];
     desk.change({ mode: 'present', selected: next.id === desk.state.stage.item ? null : next.id, round: null });
-    // A room that was voting goes straight on. Otherwise the facilitator opens the vote when the room is ready.
-    if (was_open) await desk.commands.open(next);
+    // A room that was voting goes straight on. Otherwise the facilitator opens the vote when the room is ready, which may be another day.
+    if (was_open && (choice !== 'test' || !hasOnlyTestPhones(desk.state))) await desk.commands.open(next);
   }
 
   /** @param {Choice} one */
@@ -99,11 +162,12 @@ export function VoteAgainDialog({ item }) {
             label: t(verbOf(item, 'open_again')),
             run: () => void reopen(desk, item),
           },
-        offers_clean_start && {
-          act: 'clean-start',
-          label: `${t('clean_start')}…`,
-          run: () => void setTimeout(openCleanStart, 0, desk),
-        },
+        choice === 'test' &&
+          isOwnTest(state) && {
+            act: 'clean-start',
+            label: `${t('clear_test')}…`,
+            run: () => void setTimeout(openCleanStart, 0, desk),
+          },
         { act: 'round-sure', label: title, tone: 'act', run: confirm },
       ]}
     >
@@ -120,28 +184,28 @@ export function VoteAgainDialog({ item }) {
                 onChange={() => setChoice(one)}
                 label={
                   <span>
-                    <b>{t(`again_${one}`)}</b> <span class="small soft">{effectOf(one)}</span>
+                    <b>{t(one === 'options' && !has_list ? 'again_question' : `again_${one}`)}</b>{' '}
+                    <span class="small soft">{effectOf(one)}</span>
                   </span>
                 }
               />
             )}
             {one === 'options' && choice === one && (
+              <QuestionFields title={edit.title} onChange={(typed) => change({ title: typed })} />
+            )}
+            {one === 'options' && choice === one && has_list && (
               <TextField
                 name="new-options"
                 label={t('again_list')}
                 hint={t('again_list_count', { count: lines.length })}
                 rows={Math.min(10, listOf(old).split('\n').length)}
-                value={list}
-                onChange={(edited) => {
-                  unfinished.set(key, edited);
-                  setList(edited);
-                }}
+                value={edit.list}
+                onChange={(list) => change({ list })}
               />
             )}
           </div>
         ))}
       </fieldset>
-      {offers_clean_start && <p data-part="test-phone">{t('again_clean_start')}</p>}
       {asks_reason && (
         <TextField name="why" label={t('void_why')} maxlength={300} value={reason} onChange={setReason} />
       )}
