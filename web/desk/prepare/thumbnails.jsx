@@ -84,6 +84,7 @@ export function AddButtons({ prefix = '' }) {
 /** @param {Desk} desk @param {string[]} row @param {string[][]} rows @returns {[name: string, text: string][]} */
 function badgesOf({ i18n, editor, state, images }, row, rows) {
   const item = editor.shown(row[0]),
+    { status, replaced_by } = state.items[row[0]] ?? {},
     source = rows.findIndex(([id]) => id === item.carries) + 1,
     outdated = [...new Set(row.flatMap((id) => outdatedLanguages(editor.shown(id), state.workshop?.languages ?? [])))];
   /** @type {[string, string | false][]} */
@@ -96,10 +97,7 @@ function badgesOf({ i18n, editor, state, images }, row, rows) {
         i18n.t('badge_outdated', { language: outdated.map((lang) => languageName(lang)).join(', ') }),
     ],
     ['source', source > 0 && i18n.t('badge_source', { number: source })],
-    [
-      'status',
-      ['open', 'closed'].includes(state.items[row[0]]?.status) && i18n.t(`status_${state.items[row[0]].status}`),
-    ],
+    ['status', ['open', 'closed'].includes(status) && i18n.t(replaced_by ? 'project_annulled' : `status_${status}`)],
   ];
   return badges.flatMap(([name, text]) => (text ? [[name, text]] : []));
 }

@@ -55,7 +55,7 @@ function appearanceOf(desk, item, next) {
     { t } = i18n,
     target = state.items[next.item];
   if (next.do === 'open') {
-    const usual = target.round > 1 ? 'act_open_round' : verbOf(target, 'act_open'),
+    const usual = describeRound(target, target.round).is_numbered ? 'act_open_round' : verbOf(target, 'act_open'),
       label = t(hasTooFewToOpen(state, target) ? 'open_anyway' : usual, { n: target.round }),
       detail = target.seconds ? t('with_countdown', { time: i18n.clock(target.seconds * 1000) }) : undefined;
     return { act: 'open', icon: 'play', label, detail: opensOnPaper(state, target) ? t('paper_opens') : detail };

@@ -5,7 +5,6 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import { isByTables } from '../../shared/projects.js';
 import { ruleParts } from '../../shared/rules.js';
 import { badgeText } from '../../shared/secrecy.js';
-import { itemsInOrder } from '../../shared/store.js';
 import { Buttons, Icon } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { showDialog } from '../components/dialog.jsx';
@@ -17,14 +16,14 @@ import { DraftList } from '../prepare/draft_list.jsx';
 import { trackButtons } from '../projects/track_buttons.js';
 import { isShown, isWaitingForOptions } from '../state/steps.js';
 import { attendanceOf } from '../state/turnout.js';
-import { selecting } from '../state/ui.js';
+import { presentedItems, selecting } from '../state/ui.js';
 import { QuickQuestion } from './quick_question.jsx';
 
 /** @param {{current: Item | null | undefined, only?: (item: Item) => boolean}} props */
 export function AgendaList({ current, only }) {
   const desk = useDesk(),
     { t, state, ui } = desk,
-    items = itemsInOrder(state),
+    items = presentedItems(state),
     rows = agendaRows(items, ({ deck }) => deck);
   const list = useRef(/** @type {HTMLOListElement | null} */ (null));
   // Scrolls only the list: scrollIntoView would also move the page.
@@ -118,7 +117,7 @@ function factsOf({ i18n, state }, item) {
     is_waiting
       ? ruleParts(i18n, item)[0]
       : i18n.t(describeRound(item).is_annulled ? 'project_annulled' : `status_${item.status}`),
-    item.round > 1 && i18n.t('round', { n: item.round }),
+    describeRound(item, item.round).is_numbered && i18n.t('round', { n: item.round }),
     !is_waiting &&
       i18n.t(isByTables(item) ? 'sheets_n' : item.form?.ballot === 'texts' ? 'responses' : 'ballots', { n }),
   ];

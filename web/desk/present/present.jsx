@@ -4,7 +4,7 @@ import { imageUrl } from '../../shared/images.js';
 import { isByTables } from '../../shared/projects.js';
 import { QUARTERS } from '../../shared/quarters.js';
 import { isSealed } from '../../shared/secrecy.js';
-import { itemsInOrder, tallyOf } from '../../shared/store.js';
+import { tallyOf } from '../../shared/store.js';
 import { Banner } from '../components/banner.jsx';
 import { Button, Buttons } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
@@ -19,7 +19,16 @@ import { isPassedBy, voteToRepeat } from '../reasons/request.js';
 import { ItemHeading } from '../results/item_heading.jsx';
 import { VoteResult } from '../results/vote_result.jsx';
 import { useIsPhone } from '../shell/use_is_phone.js';
-import { QUESTIONS_PANE, currentItem, isCarrying, isWritten, onlyVote, takesHands, viewedRound } from '../state/ui.js';
+import {
+  QUESTIONS_PANE,
+  currentItem,
+  isCarrying,
+  isWritten,
+  onlyVote,
+  presentedItems,
+  takesHands,
+  viewedRound,
+} from '../state/ui.js';
 import { isSurvey } from '../survey/survey.js';
 import { SurveyPanel } from '../survey/survey_panel.jsx';
 import { surveyStep } from '../survey/survey_step.js';
@@ -157,7 +166,7 @@ function EmptyAgenda() {
 /** What only the presenter sees. @param {{item: Item}} props */
 function Notes({ item }) {
   const { t, i18n, state, ui, code, images } = useDesk(),
-    items = itemsInOrder(state),
+    items = presentedItems(state),
     next =
       voteToRepeat(state, item) ??
       itemToReturnTo(state, ui, item) ??
@@ -165,7 +174,7 @@ function Notes({ item }) {
         .slice(items.indexOf(item) + 1)
         .find((one) => !isPassedBy(state, one) && (!one.runoff_of || one.status !== 'closed')),
     row = agendaRows(items, ({ deck }) => deck).findIndex((pages) => pages.some((page) => page === next));
-  if (!item.speaker_note && !next) return null;
+  if (item.replaced_by || (!item.speaker_note && !next)) return null;
   return (
     <div class="notes">
       {item.speaker_note && (

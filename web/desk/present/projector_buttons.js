@@ -6,7 +6,7 @@ import { secrecyOf } from '../../shared/secrecy.js';
 import { isByTables } from '../../shared/projects.js';
 import { isCards } from '../../shared/stacks.js';
 import { isShown } from '../state/steps.js';
-import { hasPlan, viewedRound } from '../state/ui.js';
+import { hasPlan, presentedItems, viewedRound } from '../state/ui.js';
 
 /** @param {Desk} desk @param {Item | null} item @returns {ButtonProps[]} */
 export function viewButtons(desk, item) {
@@ -99,7 +99,7 @@ export function lookButtons(desk) {
 export function pageButtons(desk) {
   const { i18n, commands } = desk,
     { page, pages, story } = desk.ui.seen;
-  if (pages < 2 && desk.state.order.length < 2) return [];
+  if (pages < 2 && presentedItems(desk.state).length < 2) return [];
   if (pages < 2)
     return [
       { act: 'previous', label: i18n.t('nav_previous'), run: () => commands.run('previous') },

@@ -1,6 +1,7 @@
 // One line about people, with the head count beside it, then the quorum and the turnout by group.
 
 import { channelWords } from '../../shared/channels.js';
+import { describeRound } from '../../shared/current_round.js';
 import { groupName } from '../../shared/group_table.js';
 import { isByTables } from '../../shared/projects.js';
 import { secrecyOf } from '../../shared/secrecy.js';
@@ -24,7 +25,9 @@ export function Turnout({ vote }) {
   return (
     <>
       <div class="room-part stack gap-1" data-part="turnout" data-voted={attendance?.voted}>
-        {vote && vote.round > 1 && <h2 class="side-title">{t('round', { n: round ?? vote.round })}</h2>}
+        {vote && describeRound(vote, round ?? vote.round).is_numbered && (
+          <h2 class="side-title">{t('round', { n: round ?? vote.round })}</h2>
+        )}
         <p class="people-line num">{line}</p>
         {!!attendance?.of && <Meter value={attendance.voted} max={attendance.of} />}
         <Note class="small" data-part="hint" text={hint} />

@@ -22,7 +22,7 @@ export function ItemHeading({ item, round }) {
   const { t, i18n, state, clock } = useDesk();
   const title = <UserText as="h2" class="question" text={item.title} />;
   if (item.kind !== 'vote') return <div class="now-head stack gap-1">{title}</div>;
-  const { status, is_public: is_seen } = describeRound(item, round),
+  const { status, is_public: is_seen, is_numbered } = describeRound(item, round),
     left = item.ends !== undefined && !isSurvey(state) ? item.ends - clock() : null,
     display = status === 'open' && is_seen && displayOf({ ...item, results: 'live' }, state.workshop),
     seen =
@@ -42,7 +42,7 @@ export function ItemHeading({ item, round }) {
         <Chip
           class="chip-status"
           data-status={status}
-          text={joinFacts(round === item.round ? '' : t('round', { n: round }), t(`status_${status}`))}
+          text={joinFacts(is_numbered && round !== item.round && t('round', { n: round }), t(`status_${status}`))}
         />
         <Chip class="chip-secrecy" data-secrecy={secrecyOf(item)} text={badgeText(i18n, item)} />
         {left !== null && (
@@ -55,7 +55,7 @@ export function ItemHeading({ item, round }) {
             )}
           />
         )}
-        {round > 1 && round === item.round && <Chip text={t('round', { n: round })} />}
+        {is_numbered && round === item.round && <Chip text={t('round', { n: round })} />}
         {status !== 'waiting' && <Chip data-seen={is_seen || undefined} text={too_few || t(seen)} />}
         <span class="rule soft small">{joinFacts(...ruleParts(i18n, item), waitsWords(i18n, state, item))}</span>
       </p>

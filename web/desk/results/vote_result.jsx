@@ -8,7 +8,7 @@ import { isRanked } from '../../shared/chart_model.js';
 import { hasVerdict } from '../../shared/decision.js';
 import { asPollOfRanges, isNumberQuestion, numberSentence } from '../../shared/histogram.js';
 import { barsOf } from '../../shared/in_words.js';
-import { noticesOf } from '../../shared/notices.js';
+import { screenNoticesOf } from '../../shared/notices.js';
 import { isBars } from '../../shared/outcome.js';
 import { isByTables } from '../../shared/projects.js';
 import { showsCheckCode } from '../../shared/purpose.js';
@@ -27,6 +27,7 @@ import { HiddenTexts } from '../ideas/hidden_texts.jsx';
 import { Ideas } from '../ideas/ideas.jsx';
 import { ProjectGrid } from '../projects/grid.jsx';
 import { roundOf, viewedRound } from '../state/ui.js';
+import { History, NoticeList, RoundSwitch } from './history.jsx';
 import { Bars, GroupTable, ResultTables } from './tables.jsx';
 
 const EXPLAINED = /** @type {const} */ (['decided', 'margin', 'tie', 'robust', 'equal', 'how']);
@@ -55,8 +56,6 @@ export function VoteResult({ item: planned, tools = [] }) {
   const verdict =
       result?.decision && !ui.hidden && !by_tables && hasVerdict(item, tally) && verdictText(i18n, item, tally?.sheet),
     findings = shown ? [tally?.explained?.common, tally?.explained?.divides].filter(Boolean) : [];
-  const notices = noticesOf(i18n, item, round),
-    history = notices.filter(({ is_detail }) => is_detail);
   const is_growing = status === 'open' && !isSealed(item),
     heading = by_tables ? 'working_groups' : final ? 'result' : is_growing ? 'so_far' : 'the_options';
   const is_cut = (shown && !!result?.untold) || (!is_waiting && !by_tables && tally?.short),
@@ -78,7 +77,7 @@ export function VoteResult({ item: planned, tools = [] }) {
           ranked={shown && has_options && !is_number && !by_group ? ranked : undefined}
         />
       </header>
-      <NoticeList lines={notices.filter(({ is_detail }) => !is_detail)} />
+      <NoticeList lines={screenNoticesOf(i18n, item, round).filter(({ is_detail }) => !is_detail)} />
       {isSealed(item) && round === item.round && (
         <Note class="sealed" data-part="sealed" text={t(asksForReasons(item) ? 'reasons_waits' : 'secret_waits')} />
       )}
@@ -132,12 +131,7 @@ export function VoteResult({ item: planned, tools = [] }) {
             {t('check')} <bdi class="code">{check}</bdi>
           </p>
         )}
-        {history.length > 0 && (
-          <details class="rule-more" data-part="history">
-            <summary>{t('round_history')}</summary>
-            <NoticeList lines={history} />
-          </details>
-        )}
+        <History item={item} round={round} />
         {shown && !by_group && tally?.explained && <Explanation explained={tally.explained} />}
       </footer>
     </section>
@@ -153,26 +147,9 @@ function Histogram({ item, tally, final }) {
   );
 }
 
-/** @param {{lines: import('../../shared/notices.js').NoticeLine[]}} props */
-const NoticeList = ({ lines }) => (
-  <ul class="annulled">
-    {lines.map(({ key, hooks, text, is_detail }) => (
-      <li key={key} {...hooks} class={is_detail ? 'notice-detail' : undefined}>
-        {text}
-      </li>
-    ))}
-  </ul>
-);
-
 /** Which round is shown, and how. @param {{item: Item, round: number, has_groups: boolean, ranked?: boolean, tools: ButtonProps[]}} props `ranked`: absent if it cannot be sorted */
 function ViewSwitches({ item, round, has_groups, ranked, tools }) {
   const { t, ui, change } = useDesk();
-  const rounds = (item.rounds ?? []).map(({ round: n }) => ({
-    act: `round-${n}`,
-    label: t(n === item.stands ? 'round_stands' : 'round', { n }),
-    on: n === round,
-    run: () => change({ round: n }),
-  }));
   /** @param {typeof ui.cut} cut @param {string} key */
   const cutBy = (cut, key) => ({
     act: `cut-${cut}`,
@@ -191,7 +168,7 @@ function ViewSwitches({ item, round, has_groups, ranked, tools }) {
   };
   return (
     <>
-      {rounds.length > 1 && <Segmented label={t('rounds')} list={rounds} />}
+      {describeRound(item, round).is_numbered && <RoundSwitch item={item} round={round} />}
       {has_groups && <Segmented label={t('cut')} list={[cutBy('all', 'cut_all'), cutBy('groups', 'by_group')]} />}
       <div class="row">
         {tools.length > 0 ? (

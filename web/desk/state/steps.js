@@ -35,7 +35,8 @@ export function neighbour(stage, items, by) {
   const at = items.findIndex((item) => item.id === stage.item);
   if (at < 0) return by > 0 ? (items[0] ?? null) : null;
   if (stage.view === 'black' || stage.view === (by > 0 ? 'join' : 'questions')) return items[at];
-  return items[at + by] ?? null;
+  const ahead = by > 0 ? items.slice(at + 1) : items.slice(0, at).reverse();
+  return ahead.find(({ replaced_by }) => !replaced_by) ?? null;
 }
 
 /** @param {Item} item @param {Stage} stage */

@@ -74,9 +74,13 @@ export function currentItem(state, ui) {
   );
 }
 
+/** The agenda as it is presented. A replaced vote is only in the history of its replacement. @param {State} state */
+export const presentedItems = (state) => itemsInOrder(state).filter(({ replaced_by }) => !replaced_by);
+
 /** The vote that is the whole agenda, if there is one. @param {State} state @returns {Item | null} */
-export function onlyVote({ order, items }) {
-  return order.length === 1 && items[order[0]].kind === 'vote' ? items[order[0]] : null;
+export function onlyVote(state) {
+  const [first, second] = presentedItems(state);
+  return !second && first?.kind === 'vote' ? first : null;
 }
 
 /** Brings an item to the middle without moving the projector. @param {State} state @param {Item} item @returns {Partial<Ui>} */
