@@ -12,12 +12,28 @@ const hasCurrentTallies = ({ items, tallies }) =>
   });
 
 export class Page {
+  /** The counted ballots that `request` has sent, which a phone keeps in its storage. @type {{cast: object, receipt: object}[]} */
+  ballots = [];
+  /** The projector keeps the plan beside its state. */
+  plan = null;
+
   static async open(workshop, hello) {
     const page = Object.assign(new Page(), { hello, state: empty, connection: await Connection.open(workshop) });
-    page.connection.onMessage = (message) =>
-      (page.state = reduce(message.type === 'welcome' ? empty : page.state, message));
+    page.connection.onMessage = (message) => page.#receive(message);
     await page.reload();
     return page;
+  }
+
+  #receive(message) {
+    this.state = reduce(message.type === 'welcome' ? empty : this.state, message);
+    if (['welcome', 'plan'].includes(message.type)) this.plan = message.plan ?? null;
+  }
+
+  /** Sends a command or a ballot, and adds a counted ballot to `ballots`. @returns {Promise<object>} the receipt or refusal */
+  async request(message) {
+    const reply = await this.connection.request(message);
+    if (message.type === 'cast' && reply.type === 'receipt') this.ballots.push({ cast: message, receipt: reply });
+    return reply;
   }
 
   /** Replaces the state that the messages have built with the one that a fresh page gets. */
