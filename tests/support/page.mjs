@@ -32,7 +32,10 @@ export class Page {
   /** Sends a command or a ballot, and adds a counted ballot to `ballots`. @returns {Promise<object>} the receipt or refusal */
   async request(message) {
     const reply = await this.connection.request(message);
-    if (message.type === 'cast' && reply.type === 'receipt') this.ballots.push({ cast: message, receipt: reply });
+    if (message.type === 'cast' && reply.type === 'receipt') {
+      this.ballots.push({ cast: message, receipt: reply });
+      this.#receive({ ...reply, ballot: message.ballot }); // a receipt does not repeat the ballot, so the phone adds it
+    }
     return reply;
   }
 

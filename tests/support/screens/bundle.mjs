@@ -1,10 +1,10 @@
-// Bundles a page's script for Node.js. The pages' own code is unchanged, except that `connect` of shared/socket.js comes from the window.
+// Bundles a page's script for Node.js, so that it can start many times. `connect` of shared/socket.js comes from the window.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { compileFunction } from 'node:vm';
 
-import { pageWords } from '../../../web/build/words.mjs';
+import { wordsOf } from '../../../web/words/books.js';
 import { need, top } from '../packages.mjs';
 
 const web = join(top, 'web');
@@ -29,7 +29,7 @@ const withoutNetwork = {
   setup(build) {
     build.onResolve({ filter: /\/socket\.js$/, namespace: 'file' }, () => ({ path: 'socket', namespace: 'test' }));
     build.onLoad({ filter: /^socket$/, namespace: 'test' }, () => ({
-      contents: `export * from './shared/socket.js'; export const { connect } = window;`,
+      contents: `export * from './shared/socket.js'; export const connect = (page) => window.connect(page);`,
       resolveDir: web,
     }));
     // The console's readers of files are large, and no screen needs them.
@@ -39,8 +39,33 @@ const withoutNetwork = {
   },
 };
 
-/** @param {'stage' | 'desk' | 'phone'} page @param {string[]} globals @returns {Promise<Function>} runs the page with these globals of a window */
-export async function compilePage(page, globals) {
+/** The catalogues stay outside the bundle, so that loading the phone's modules does not build them again. */
+const sharedWords = {
+  name: 'shared-words',
+  setup(build) {
+    build.onResolve({ filter: /^#words\// }, ({ path }) => ({
+      path: path.slice('#words/'.length),
+      namespace: 'words',
+    }));
+    build.onLoad({ filter: /.*/, namespace: 'words' }, ({ path }) => ({
+      contents: `export const words = (window.words['${path}'] ??= window.wordsOf('${path}'));`,
+    }));
+  },
+};
+
+/** Loading the console's modules takes longer than rendering it, so only the statements after the entry's imports run again. */
+const restartable = {
+  name: 'restartable',
+  setup(build) {
+    build.onLoad({ filter: /[\\/](stage[\\/]stage|desk[\\/]desk)\.js$/ }, ({ path }) => ({
+      contents: `${readFileSync(path, 'utf8').replace(/.*^import [^;]*;/ms, '$& window.start = () => {')}};`,
+    }));
+  },
+};
+
+/** @param {'stage' | 'desk' | 'phone'} page @param {object} window its members are the globals @returns {Promise<Function>} starts the page */
+export async function compilePage(page, window) {
+  const globals = Object.keys(window);
   const { outputFiles } = await need('esbuild').build({
     stdin: { contents: ENTRIES[page]().join('\n'), resolveDir: web },
     absWorkingDir: web,
@@ -51,8 +76,12 @@ export async function compilePage(page, globals) {
     jsxImportSource: 'preact',
     supported: { 'dynamic-import': false },
     logLevel: 'silent',
-    plugins: [withoutNetwork, pageWords()],
+    plugins: [withoutNetwork, restartable, sharedWords],
   });
-  const run = compileFunction(`'use strict';${outputFiles[0].text}`, globals, { filename: `${page}_bundle.js` });
-  return (window) => run(...globals.map((name) => window[name]));
+  Object.assign(window, { words: {}, wordsOf });
+  const script = compileFunction(`'use strict';${outputFiles[0].text}`, globals, { filename: `${page}_bundle.js` }),
+    load = () => script(...globals.map((name) => window[name]));
+  if (page === 'phone') return load; // its modules hold state and elements, so all of them are loaded again
+  load();
+  return window.start;
 }

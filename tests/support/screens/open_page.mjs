@@ -1,4 +1,4 @@
-// Runs one page in a new window, gives it a state as its welcome, and waits until it has drawn everything.
+// Starts a page, gives it a state as its welcome, and waits until it has drawn everything.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
@@ -11,8 +11,11 @@ import { createWindow } from './window.mjs';
 
 const DRAWINGS_MAX = 50;
 
-const markup = {};
-const scripts = {};
+const SIZES = { stage: [1920, 1080], desk: [1920, 1080], phone: [360, 640] };
+
+/** Each page is loaded once, into one window, so its visits take turns. */
+const loaded = {};
+let last_visit = Promise.resolve();
 
 /** The inverse of the store's `reduce`. It is a copy, because pages change what they receive. */
 function welcomeOf(state, plan) {
@@ -34,38 +37,46 @@ const connectionTo = (welcome, window) => (page) => {
   return { send: () => true, hello() {}, ask() {}, now: () => welcome.room.now ?? 0 };
 };
 
+async function load(name) {
+  const html = readFileSync(join(top, 'web', name, 'index.html'), 'utf8'),
+    browser = createWindow(html.replace(/<head>.*<\/head>/s, '<head><title></title></head>'), SIZES[name]);
+  return { ...browser, start: await compilePage(name, browser.window) };
+}
+
+async function settle(timers) {
+  for (let drawings = 0; drawings < DRAWINGS_MAX; drawings++) {
+    await new Promise(setImmediate);
+    if (timers.size === 0) return;
+    for (const [timer, run] of [...timers]) if (timers.delete(timer)) run();
+  }
+  assert.fail('the page does not stop drawing');
+}
+
+async function visit(name, welcome, { path, lang, store, click }) {
+  const { window, timers, reset, start } = await (loaded[name] ??= load(name));
+  reset(path, lang);
+  window.connect = connectionTo(welcome, window);
+  store?.(window.localStorage);
+  start();
+  await settle(timers);
+  const { body } = window.document;
+  if (click) {
+    assert.ok(body.querySelector(click), `the page has no ${click}`);
+    body.querySelector(click).click();
+    await settle(timers);
+  }
+  return body;
+}
+
 /**
  * @param {'stage' | 'desk' | 'phone'} name
- * @param {{path: string, lang: string, size: number[], state: object, plan?: object, store?: (area: Storage) => void}} options
- *   `store` fills the page's localStorage
+ * @param {{path: string, lang: string, state: object, plan?: object, store?: (area: Storage) => void, click?: string}} options
+ *   `store` fills the page's localStorage, and `click` selects a button to press
+ * @returns {Promise<Element>} the body, which later visits leave as it is
  */
-export async function openPage(name, { state, plan, store, ...options }) {
-  markup[name] ??= readFileSync(join(top, 'web', name, 'index.html'), 'utf8').replace(
-    /<head>.*<\/head>/s,
-    '<head><title></title></head>',
-  );
-  const { window, timers } = createWindow({ html: markup[name], ...options }),
-    { body } = window.document;
-  window.connect = connectionTo(welcomeOf(state, plan), window);
-  store?.(window.localStorage);
-
-  async function settle() {
-    for (let drawings = 0; drawings < DRAWINGS_MAX; drawings++) {
-      await new Promise(setImmediate);
-      if (timers.size === 0) return;
-      for (const [timer, run] of [...timers]) if (timers.delete(timer)) run();
-    }
-    assert.fail(`the page "${name}" does not stop drawing`);
-  }
-
-  async function click(selector) {
-    const button = body.querySelector(selector);
-    assert.ok(button, `the page "${name}" has no ${selector}`);
-    button.click();
-    await settle();
-  }
-
-  (await (scripts[name] ??= compilePage(name, Object.keys(window))))(window);
-  await settle();
-  return { body, click };
+export function openPage(name, { state, plan, ...options }) {
+  const welcome = welcomeOf(state, plan),
+    body = last_visit.then(() => visit(name, welcome, options));
+  last_visit = body.catch(() => {}); // the caller gets the error
+  return body;
 }

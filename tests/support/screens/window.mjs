@@ -45,6 +45,7 @@ function createStorageArea() {
   return {
     getItem: (key) => values.get(key) ?? null,
     setItem: (key, value) => values.set(key, value),
+    clear: () => values.clear(),
     removeItem: (key) => values.delete(key),
   };
 }
@@ -55,12 +56,14 @@ class Observer {
 }
 
 /**
- * @param {{html: string, path: string, lang: string, size: number[]}} page
- * @returns {{window: object, timers: Map<number, Function>}} the page's globals, and the timers that are due
+ * @param {string} html @param {number[]} size
+ * @returns {{window: object, timers: Map<number, Function>, reset: Function}} the page's globals, and the timers that are due. `reset`
+ *   begins a new visit, with a new body and empty storage
  */
-export function createWindow({ html, path, lang, size }) {
+export function createWindow(html, size) {
   const { document } = linkedom.parseHTML(html),
-    location = new URL(path, 'https://sawt.test'),
+    first_body = document.body,
+    location = new URL('https://sawt.test'),
     timers = new Map(),
     goTo = (_, __, url = location.href) => (location.href = new URL(url, location));
   let last_timer = 0;
@@ -70,8 +73,7 @@ export function createWindow({ html, path, lang, size }) {
     return last_timer;
   }
   const clearTimeout = (timer) => timers.delete(timer);
-  Object.assign(document, { screen_size: size, styleSheets: [] });
-  document.documentElement.lang = lang;
+  Object.assign(document, { screen_size: size, styleSheets: [], addEventListener: nothing });
   const { Element, HTMLElement, HTMLInputElement, Event, CustomEvent } = linkedom;
   const window = {
     ...{ document, location, Element, HTMLElement, HTMLInputElement, Event, CustomEvent },
@@ -86,7 +88,7 @@ export function createWindow({ html, path, lang, size }) {
     },
     ...{ localStorage: createStorageArea(), sessionStorage: createStorageArea(), visualViewport: null },
     history: { state: null, pushState: goTo, replaceState: goTo },
-    navigator: { languages: [lang], language: lang, userAgent: '', platform: '' },
+    navigator: { userAgent: '', platform: '' },
     matchMedia: (query) => ({
       matches: query.includes('reduce'),
       addEventListener: nothing,
@@ -106,5 +108,12 @@ export function createWindow({ html, path, lang, size }) {
     modules: {},
     require: (address) => window.modules[address](),
   };
-  return { window: Object.assign(window, { window, self: window, parent: window, globalThis: window }), timers };
+  function reset(path, lang) {
+    location.href = new URL(path, location);
+    document.documentElement.lang = lang;
+    document.body.replaceWith(first_body.cloneNode(true));
+    Object.assign(window.navigator, { languages: [lang], language: lang });
+    for (const held of [timers, window.localStorage, window.sessionStorage]) held.clear();
+  }
+  return { window: Object.assign(window, { window, self: window, parent: window, globalThis: window }), timers, reset };
 }
