@@ -1,4 +1,4 @@
-// Searches every sequence of actions on a vote, merging equal states, and checks the screens and documents of each state.
+// Searches every sequence of actions on a vote, merging equal states, and checks the rendered screens and documents of each state.
 // SAWT_DEPTH limits the length of a sequence, unless all its moves are usual ones. SAWT_FULL=1 searches until no new state appears.
 
 import assert from 'node:assert/strict';
@@ -8,8 +8,9 @@ import { isDeepStrictEqual } from 'node:util';
 import { itemsInOrder, tallyOf } from '../../web/shared/store.js';
 import { Server } from '../support/server.mjs';
 import { until } from '../support/until.mjs';
-import { isUsual, movesOf } from './rounds/moves.mjs';
-import { documentRules, moveRules, screenRules, screensOf } from './rounds/rules.mjs';
+import { isUsual, movesOf, subjectOf } from './rounds/moves.mjs';
+import { readConsole, readPhone, readProjector } from './rounds/readings.mjs';
+import { documentRules, moveRules, screenRules } from './rounds/rules.mjs';
 import { SCENARIOS } from './rounds/scenarios.mjs';
 import { consoleOf, openSession } from './rounds/session.mjs';
 
@@ -32,16 +33,22 @@ function keyOf({ state, steps }) {
   return JSON.stringify([votes.map(describe), state.order.indexOf(state.stage.item), state.stage.round]);
 }
 
+/** What a page has been told of the item on the projector and of the open votes. */
+function newsIn({ stage, items, tallies }) {
+  const shown = Object.values(items).filter(({ id, status }) => id === stage.item || status === 'open'),
+    theirs = Object.entries(tallies).filter(([, { item }]) => shown.includes(items[item]));
+  return { stage, shown, tallies: Object.fromEntries(theirs.map(([key, tally]) => [key, { ...tally, entry: 0 }])) };
+}
+
 /** Tallies follow a ballot with a delay, so a page that stayed open may need a moment to catch up. */
-async function differsFromFreshPages(session) {
-  const [fresh_stage, fresh_phone] = await session.freshStates(),
-    fresh = screensOf(fresh_stage, fresh_phone),
-    hasCaughtUp = () => isDeepStrictEqual(screensOf(session.stage.state, session.phone.state), fresh);
-  const differs = await until('the open pages catch up', hasCaughtUp, { timeoutMs: 3000 }).then(
-    () => false,
+function catchesUp(page, fresh, read) {
+  const hasCaughtUp = async () =>
+    isDeepStrictEqual(newsIn(page.state), newsIn(fresh)) ||
+    isDeepStrictEqual(await read(page.state), await read(fresh));
+  return until('an open page catches up', hasCaughtUp, { timeoutMs: 3000 }).then(
     () => true,
+    () => false,
   );
-  return { differs, stage: fresh_stage, phone: fresh_phone };
 }
 
 /** Makes one move from a known state, and returns the state that it leads to with the rules that it breaks. */
@@ -59,15 +66,23 @@ async function visit(ready, scenario, from, move_name, known) {
     await acting.idle();
     const { steps } = session,
       state = await session.consoleState(),
-      desk = consoleOf({ state }),
-      { differs, stage, phone } = await differsFromFreshPages(session),
+      [stage, phone_state] = await session.freshStates(),
+      readOwnPhone = (told) => readPhone(told, session.phone.ballots),
+      projector = await readProjector(stage),
+      differs =
+        !(await catchesUp(session.stage, stage, readProjector)) ||
+        !(await catchesUp(session.phone, phone_state, readOwnPhone)),
+      // The rules ask only about the vote that counts, and look at a phone only when it has no ballot form.
+      is_shown = state.stage.item === subjectOf(state).id,
+      desk = is_shown ? await readConsole(state) : undefined,
+      phone = is_shown && subjectOf(state).status !== 'open' ? await readOwnPhone(phone_state) : undefined,
       node = { path: [...from.path, move_name ?? 'show'], steps, state },
       key = keyOf(node),
       broken = [
         ...session.refusals.map((refusal) => `the console offers nothing that is refused (${refusal})`),
         ...(differs ? ['a page that stayed open equals a fresh one'] : []),
-        ...screenRules({ desk, stage, phone, steps }),
-        ...(move_name ? moveRules({ move: move_name, before: from.state, after: state, stage }) : []),
+        ...screenRules({ projector, phone, desk, states: { desk: state, stage, phone: phone_state }, steps }),
+        ...(move_name ? moveRules({ move: move_name, before: from.state, after: state, stage, projector }) : []),
       ];
     const is_new = !known.has(key);
     known.add(key);
@@ -76,7 +91,7 @@ async function visit(ready, scenario, from, move_name, known) {
       ({ secrecy, status }) => secrecy === 'secret' && status === 'open',
     );
     if (is_new && has_current_documents) for await (const rule of documentRules(session, state)) broken.push(rule);
-    return { ...node, broken, moves: is_new ? [...movesOf(desk, scenario).keys()] : [] };
+    return { ...node, broken, moves: is_new ? [...movesOf(consoleOf({ state }), scenario).keys()] : [] };
   } finally {
     session.close();
   }

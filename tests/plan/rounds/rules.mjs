@@ -1,25 +1,26 @@
 // What any reader assumes of the screens and documents in one state of a vote. Each function yields the rules that are broken.
 
+import { isDeepStrictEqual } from 'node:util';
+
 import { sourceOf } from '../../../web/desk/ideas/source_changes.js';
-import { others } from '../../../web/desk/present/actions.js';
-import { upcomingStep } from '../../../web/desk/present/next_step.js';
-import { viewedRound } from '../../../web/desk/state/ui.js';
-import { viewOf } from '../../../web/phone/view.js';
 import { compareRounds } from '../../../web/recount/compare.js';
 import { replay } from '../../../web/recount/replay.js';
 import { noticesOf } from '../../../web/shared/notices.js';
 import { verdictText } from '../../../web/shared/sheet.js';
 import { tallyOf } from '../../../web/shared/store.js';
-import { openRoundText, statusOf, verdictOf } from '../../../web/stage/heading.js';
-import { sceneOf } from '../../../web/stage/scene.js';
 import { readCsv } from '../../browser/room/recount.mjs';
 import { named } from '../../browser/room/taken_home.mjs';
 import { htmlText } from '../../documents/html_text.mjs';
+import {
+  openRoundSentence,
+  pageStatesAnnulments,
+  roundLabel,
+  screenStatesAnnulments,
+  wordsIn,
+} from './annulment_wording.mjs';
 import { subjectOf } from './moves.mjs';
+import { nameOf } from './readings.mjs';
 import { i18n } from './session.mjs';
-
-/** Without direction marks, and without the punctuation that differs between a sentence and a list. */
-const wordsIn = (text) => (text.match(/[\p{L}\p{N}]+/gu) ?? []).join(' ');
 
 const hasTotals = ({ status, ballots }) => status === 'closed' && ballots > 0;
 
@@ -35,91 +36,101 @@ function expectedRounds(vote, steps) {
 const discardedRounds = ({ items }, vote) =>
   [...(items[vote.replaces]?.rounds ?? []), ...vote.rounds].filter((round) => round.void && round.ballots > 0);
 
-const statesAnnulment = (text, round) => wordsIn(text).includes(`reason ${round.void} ballots ${round.ballots}`);
+const noticesIn = ({ items, stage }, round) => noticesOf(i18n, items[stage.item], round).map(({ text }) => text);
 
-/** What the projector and the phone say of the item on the projector. */
-export function screensOf(stage, phone) {
-  const scene = sceneOf(stage),
-    view = viewOf(phone),
-    on_phone = view.name === 'results' ? tallyOf(phone, view.item.id, view.round) : null,
-    notices = (item, round) => noticesOf(i18n, item, round).map(({ text }) => text);
-  if (scene.item?.kind !== 'vote') return { projector: scene.view, phone: view.name };
-  return {
-    projector: {
-      ...{ item: scene.item.id, round: scene.round, status: statusOf(i18n, scene).text },
-      ...{ has_figures: scene.view !== 'hidden', verdict: verdictOf(i18n, scene)?.text ?? '' },
-      ...{ promises: scene.view === 'hidden' && scene.awaits_reveal, notices: notices(scene.item, scene.round) },
-      ...{ ballots: scene.tally?.ballots ?? 0, compared: scene.before?.round, open_round: openRoundText(i18n, scene) },
-    },
-    phone: {
-      ...{ item: view.item?.id, round: view.round, name: view.name, has_figures: !!on_phone?.result },
-      verdict: on_phone?.result ? verdictText(i18n, view.item, on_phone.sheet) : '',
-      notices: notices(view.item, view.round),
-    },
-  };
+/** Of a vote that is on the projector and takes no ballots. */
+function* phoneRules(vote, { projector, phone, states }) {
+  const is_on_round =
+    phone.question === projector.question &&
+    phone.checked_round === projector.checked_round &&
+    phone.round_label === roundLabel(vote, projector.round);
+  if (!is_on_round) yield 'phones and projector are on one round';
+  if (phone.has_figures !== projector.has_figures) yield 'phones show figures exactly when the projector does';
+  if (!isDeepStrictEqual([phone.counts, phone.marked], [projector.counts, projector.marked]))
+    yield 'phones and projector show the same figures, and mark the same options';
+  if (!givesVerdict(projector, phone.spoken_verdict, phone)) yield 'phones and projector give one verdict';
+  if (phone.has_figures && phone.voted !== projector.voted) yield 'phones and projector give one turnout';
+  // A phone prints notices only beside a result.
+  if (String(noticesIn(states.phone, projector.round)) !== String(noticesIn(states.stage, projector.round)))
+    yield 'phones and projector are sent the same notices';
+  if (phone.view === 'results' && String(phone.notices) !== String(projector.notices))
+    yield 'phones and projector give the same notices';
 }
 
-/** @param {{desk: object, stage: object, phone: object, steps: object[]}} seen the console, and the states of fresh pages */
-export function* screenRules({ desk, stage, phone: phone_state, steps }) {
-  const { state, ui } = desk,
+/** The projector and the phone shorten a list of names to its length, and tell screen readers the whole verdict. */
+const givesVerdict = (projector, whole, other) =>
+  projector.tone === other.tone &&
+  [projector, other].every(({ verdict }) => !verdict === !whole) &&
+  wordsIn(projector.spoken).includes(wordsIn(whole));
+
+/** Of the round that the projector shows. */
+function* projectorRules(vote, projector, { official, current }) {
+  const { round, status, ballots } = vote.rounds[projector.round - 1],
+    is_looking_back = vote.status === 'open' && round !== current;
+  if (round !== official && projector.status === 'Final results') yield 'only the official round is final';
+  if (projector.promises && round !== official) yield 'the projector promises only the official result';
+  if (!is_looking_back && projector.round_label !== roundLabel(vote, round)) yield 'the projector names its round';
+  if (!is_looking_back && status !== 'waiting' && projector.voted !== ballots) yield 'the projector gives the turnout';
+  if (projector.compared) {
+    const before = vote.rounds[projector.compared - 1];
+    if (before.void !== undefined) yield 'an annulled round is never charted beside another';
+    if (vote.secrecy === 'secret' && Math.abs(before.ballots - ballots) === 1)
+      yield 'no comparison points to one secret ballot';
+    if (vote.in_favour && before.ballots !== ballots) yield 'rounds of a motion are compared only at equal turnouts';
+  }
+  const could_seem_over = round !== current || vote.rounds.at(-2)?.void !== undefined;
+  if (vote.status === 'open' && could_seem_over && projector.open_round !== openRoundSentence(vote))
+    yield 'the projector names the open round beside an earlier one, and after an annulment';
+}
+
+/**
+ * @param {{projector: object, phone: object, desk: object, states: object, steps: object[]}} seen the readings of fresh pages, and
+ *   their states
+ */
+export function* screenRules(seen) {
+  const { projector, phone, desk, states, steps } = seen,
+    { desk: state } = states,
     vote = subjectOf(state),
     { official, current } = expectedRounds(vote, steps),
-    { projector, phone } = screensOf(stage, phone_state),
     is_closed = vote.status === 'closed',
-    is_public = !!tallyOf(stage, vote.id, current)?.result;
-  if (vote.current !== current || viewedRound(vote, ui) !== current) yield 'the console is on the current round';
+    is_public = !!tallyOf(states.stage, vote.id, current)?.result;
+  if (vote.current !== current) yield 'the console is told the current round';
   if (state.items.later && sourceOf(state, state.items.later) !== vote) yield 'a later step uses the vote that counts';
-  const listed = phone_state.history.filter(({ id }) => !state.items[id].runoff_of && id !== vote.replaces);
+  const listed = states.phone.history.filter(({ id }) => !state.items[id].runoff_of && id !== vote.replaces);
   if (String(listed.map(({ round }) => round)) !== String(is_closed && is_public ? current : ''))
     yield 'the phone lists the current round under Results, and only while it is public';
   if (state.stage.item === vote.replaces) yield 'the projector leaves a replaced vote';
   if (state.stage.item !== vote.id) return;
 
-  const looked_back = steps.findLast((step) => step.do === 'show')?.round === projector.round,
-    step = upcomingStep(state, ui, vote);
-  if (projector.round !== current && !looked_back)
+  if (desk.round !== current) yield 'the console is on the current round';
+  const looked_back = steps.findLast((step) => step.do === 'show')?.round === projector.round;
+  if (projector.item !== nameOf(vote) || (projector.round !== current && !looked_back))
     yield 'the projector is on the current round, unless asked for another';
-  if (vote.status !== 'open') {
-    if (phone.item !== projector.item || phone.round !== projector.round) yield 'phones and projector are on one round';
-    if (phone.has_figures !== projector.has_figures) yield 'phones show figures exactly when the projector does';
-    if (phone.verdict !== projector.verdict) yield 'phones and projector give one verdict';
-    if (String(phone.notices) !== String(projector.notices)) yield 'phones and projector give the same notices';
-  }
-  if (projector.round !== official && projector.status === i18n.t('final')) yield 'only the official round is final';
-  if (projector.promises && step?.do !== 'reveal') yield 'the projector promises only results that Next reveals';
-  if (projector.promises && projector.round !== official) yield 'the projector promises only the official result';
-  if (is_closed && official && !is_public && step?.do !== 'reveal')
+  yield* projectorRules(vote, projector, { official, current });
+  if (vote.status !== 'open') yield* phoneRules(vote, seen);
+  if (projector.promises && desk.next !== 'reveal') yield 'the projector promises only results that Next reveals';
+  if (is_closed && official && !is_public && desk.next !== 'reveal')
     yield 'Next does not skip an unseen official result';
-  if (projector.compared) {
-    const before = vote.rounds[projector.compared - 1];
-    if (before.void !== undefined) yield 'an annulled round is never charted beside another';
-    if (vote.secrecy === 'secret' && Math.abs(before.ballots - projector.ballots) === 1)
-      yield 'no comparison points to one secret ballot';
-    if (vote.in_favour && before.ballots !== projector.ballots)
-      yield 'rounds of a motion are compared only at equal turnouts';
-  }
-  const could_seem_over = projector.round !== current || vote.rounds.at(-2)?.void !== undefined;
-  if (vote.status === 'open' && could_seem_over && projector.open_round !== i18n.t('round_open', { n: current }))
-    yield 'the projector names the open round beside an earlier one, and after an annulment';
   if (projector.round !== current) return;
-  if (others(desk, vote).some(({ act }) => act === 'hide') !== projector.has_figures)
+
+  if (desk.offers.includes('hide') !== projector.has_figures)
     yield 'the console offers Hide exactly when the room sees the result';
-  const is_annulled = vote.rounds[current - 1].void !== undefined;
-  if (!is_annulled && !discardedRounds(state, vote).every((round) => statesAnnulment(projector.notices.join(), round)))
-    yield 'the room is told of each annulled result, with its reason and ballots';
-  if (is_closed && projector.has_figures) {
-    const verdict = verdictText(i18n, vote, tallyOf(state, vote.id, current).sheet);
-    if (verdict !== projector.verdict) yield 'the console and the projector give one verdict';
-  }
+  const is_annulled = vote.rounds[current - 1].void !== undefined,
+    screens = { projector, console: desk, ...(phone?.view === 'results' && { phone }) };
+  for (const [name, { annulments }] of Object.entries(screens))
+    if (!is_annulled && !screenStatesAnnulments(annulments, discardedRounds(state, vote)))
+      yield `the ${name} tells of each annulled result`;
+  if (is_closed && projector.has_figures && !givesVerdict(projector, desk.verdict, desk))
+    yield 'the console and the projector give one verdict';
 }
 
-/** @param {{move: string, before: object, after: object, stage: object}} seen the console's states, and a fresh projector's */
-export function* moveRules({ move, before, after, stage }) {
+/** @param {{move: string, before: object, after: object, stage: object, projector: object}} seen the console's states, and a fresh projector's state and reading */
+export function* moveRules({ move, before, after, stage, projector }) {
   const vote = before.items[after.stage.item];
   if (vote?.kind !== 'vote') return;
   if (['reveal', 'hide'].includes(move) && !!tallyOf(stage, vote.id, vote.current)?.result !== (move === 'reveal'))
     yield 'Reveal and Hide act on the current round';
-  if (sceneOf(stage).round === after.items[vote.id].current || move.includes('show-round')) return;
+  if (projector.round === after.items[vote.id].current || move.includes('show-round')) return;
   if (['open', 'reopen', 'close', 'reveal'].includes(move))
     yield 'Open, Close and Reveal bring the projector to the current round';
   else if (before.stage.item !== vote.id || before.stage.round === vote.current)
@@ -160,7 +171,7 @@ export async function* documentRules(session, state) {
       yield 'the page gives the screens’ verdict';
     if (!text.includes(vote.rounds[official - 1].check)) yield 'the page has the official round’s check code';
     if (!page.includes('class="one-page"')) yield 'one vote prints as one page';
-    if (!discardedRounds(state, vote).every((round) => statesAnnulment(text, round)))
+    if (!pageStatesAnnulments(text, discardedRounds(state, vote)))
       yield 'the page states each annulled result, with its reason and ballots';
   }
 

@@ -25,7 +25,7 @@ export async function openSession(ready, agenda, steps) {
   session.send = async (step) => {
     const { voter, ...message } = step;
     if (voter !== undefined) voters[voter] ??= await Page.open(workshop, PHONE);
-    const reply = await (voters[voter] ?? desk).connection.request(message),
+    const reply = await (voters[voter] ?? desk).request(message),
       done = reply.type === 'receipt';
     (done ? session.steps : session.refusals).push(done ? step : `${message.do ?? 'a ballot'}: ${reply.text}`);
     return { done };
