@@ -1,16 +1,12 @@
 // Crosses cards, members, the head count, proxies, the state of the phones and the other ways of voting. In every case, all
-// screens and documents must give the numbers of a small independent model. The short run takes every seventh case.
+// rendered screens and documents must give the numbers of a small independent model.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { isDeepStrictEqual } from 'node:util';
 
-import { describePeople } from '../../web/desk/present/people.js';
 import { asksBeforeClosing, atZero } from '../../web/desk/state/closing.js';
-import { missingWords } from '../../web/desk/state/turnout.js';
 import { tallyOf } from '../../web/shared/store.js';
-import { turnoutText } from '../../web/shared/turnout_text.js';
-import { sceneOf } from '../../web/stage/scene.js';
 import { htmlText } from '../documents/html_text.mjs';
 import { slidesText, wordText } from '../documents/office_text.mjs';
 import { agendaOf, poll } from '../support/agenda.mjs';
@@ -19,7 +15,7 @@ import { Server } from '../support/server.mjs';
 import { until } from '../support/until.mjs';
 import { Meeting } from './attendance/meeting.mjs';
 import * as model from './attendance/model.mjs';
-import { i18n } from './rounds/session.mjs';
+import { readConsole, readPhoneTurnout, readProjector } from './attendance/readings.mjs';
 import { unzipped } from './word_file.mjs';
 
 /** A server admits only so many new workshops and voters from one address in a minute. */
@@ -28,29 +24,54 @@ const CASES_AT_ONCE = 4;
 
 const plain = (text) => text.replace(/[\u200e\u200f\u2066-\u2069]/gu, '').replace(/\s+/gu, ' ');
 
-/** The console and the projector stay open, so they may need a moment. The phone is opened again. */
-async function assertScreens({ desk, stage, phones: [phone], console: { ui } }, id, expected) {
-  await phone.reload();
-  function sentences() {
-    const item = desk.state.items[id],
-      on_phone = tallyOf(phone.state, id)?.attendance ?? phone.state.room.turnout;
-    return {
-      console: describePeople({ i18n, state: desk.state, ui }, item).line.split(' · ')[0],
-      projector: turnoutText(i18n, item, sceneOf(stage.state).tally.attendance),
-      phone: turnoutText(i18n, item, on_phone),
-      quorum: [desk, stage].map(({ state }) => tallyOf(state, id).attendance.quorum),
-    };
-  }
-  const sentence = model.screenSentence(expected),
-    wanted = { console: sentence, projector: sentence, phone: sentence, quorum: Array(2).fill(expected.quorum) };
-  await until('the screens agree', () => isDeepStrictEqual(sentences(), wanted), { timeoutMs: 5000 }).catch(() => {});
-  assert.deepEqual(sentences(), wanted);
+/** The console and the projector stay open, so they may need a moment. */
+async function assertScreens({ desk, stage }, id, status, expected) {
+  const numbersOn = ({ state }) => {
+    const { voted, of, quorum } = tallyOf(state, id).attendance;
+    return { status: state.items[id].status, voted, of, quorum };
+  };
+  const numbers = Array(2).fill({ status, voted: expected.voted, of: expected.of, quorum: expected.quorum }),
+    sentences = Array(2).fill(model.screenSentence(expected)),
+    read = () => Promise.all([readConsole(desk.state), readProjector(stage.state)]),
+    turnouts = async () => (await read()).map(({ turnout }) => turnout),
+    agree = async () =>
+      isDeepStrictEqual([desk, stage].map(numbersOn), numbers) && isDeepStrictEqual(await turnouts(), sentences);
+  await until('the screens agree', agree, { timeoutMs: 5000 }).catch(() => {});
+  assert.deepEqual([desk, stage].map(numbersOn), numbers);
+  const readings = await read();
+  assert.deepEqual(
+    readings.map(({ turnout }) => turnout),
+    sentences,
+  );
+  if (status === 'open')
+    assert.deepEqual(
+      readings.map(({ quorum }) => quorum),
+      model.quorumSentences(expected),
+    );
 }
 
-function assertClosingAdvice({ desk: { state }, situation: { channel } }, { voted, of, quorum = 0 }) {
+/** The phone is opened again. */
+async function assertPhone({ phones: [phone] }, expected) {
+  assert.equal(await readPhoneTurnout(await phone.reload(), phone.ballots), model.screenSentence(expected));
+}
+
+async function assertOpenVote(meeting, id, expected) {
+  await assertScreens(meeting, id, 'open', expected);
+  await assertPhone(meeting, expected);
+}
+
+/** A phone gives the turnout of a closed vote only with its result. */
+async function assertClosedVote(meeting, id, expected) {
+  await assertScreens(meeting, id, 'closed', expected);
+  await meeting.act('reveal', { item: id });
+  await meeting.desk.reloadWhenCounted();
+  await assertPhone(meeting, expected);
+}
+
+async function assertClosingAdvice({ desk: { state }, situation: { channel } }, { voted, of, quorum = 0 }) {
   const item = state.items.first,
     is_complete = voted === of,
-    names = missingWords(i18n, state, item),
+    { main_button: names } = await readConsole(state),
     awaits_others = !is_complete && ['paper', 'tablet'].includes(channel);
   assert.equal(asksBeforeClosing(state, item), !is_complete || voted < quorum, 'closing asks unless all have voted');
   assert.equal(/Everyone has voted/.test(names), is_complete, names);
@@ -92,18 +113,18 @@ async function hold(ready, situation) {
     await meeting.vote('first');
     const head_count = model.headCountOf(situation);
     if (head_count > 0) await meeting.act('agenda', { what: { head_count } });
-    await assertScreens(meeting, 'first', first);
-    assertClosingAdvice(meeting, first);
+    await assertOpenVote(meeting, 'first', first);
+    await assertClosingAdvice(meeting, first);
     await meeting.act('close', { item: 'first' });
-    await assertScreens(meeting, 'first', first);
+    await assertClosedVote(meeting, 'first', first);
 
     await meeting.wakePhones();
     await meeting.vote('second');
-    await assertScreens(meeting, 'second', first);
+    await assertOpenVote(meeting, 'second', first);
     assert.equal(atZero(meeting.desk.state, meeting.desk.state.items.second, 'close'), 'warn');
     dialogs.thosePresent = (item) => commands.closeWithPresent(item, model.peopleIn(situation));
     await commands.close(meeting.desk.state.items.second);
-    await assertScreens(meeting, 'second', second);
+    await assertClosedVote(meeting, 'second', second);
     const { is, needed, of } = tallyOf(await meeting.desk.reloadWhenCounted(), 'second').result.decision;
     assert.equal(`${is} ${needed}/${of}`, second.decision);
 

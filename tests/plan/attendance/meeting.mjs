@@ -38,7 +38,7 @@ export class Meeting {
   }
 
   async send(page, message) {
-    const reply = await page.connection.request(message);
+    const reply = await page.request(message);
     assert.equal(reply.type, 'receipt', JSON.stringify(reply));
     return { done: true };
   }

@@ -54,5 +54,12 @@ export function expectedMotion(situation) {
 export const screenSentence = ({ voted, of, as }) =>
   `Voted: ${voted}${{ present: ` of ${of} present`, joined: ` of ${of} who joined` }[as] ?? ''}`;
 
+/** Of the console and the projector, while the vote is open. */
+export function quorumSentences({ voted, quorum }) {
+  if (!quorum) return ['', ''];
+  const needed = `Quorum: ${quorum} of ${MEMBERS}`;
+  return [`${needed} members`, voted < quorum ? needed : 'Quorum reached'];
+}
+
 /** The one figure at the top of the documents. A head count that was too high is what the organisers said. */
 export const expectedParticipants = (situation) => Math.max(peopleIn(situation), headCountOf(situation));
