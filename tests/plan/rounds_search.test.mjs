@@ -26,7 +26,9 @@ function keyOf({ state, steps }) {
   const votes = itemsInOrder(state).filter(({ kind, replaced_by }) => kind === 'vote' && !replaced_by);
   const describe = (vote) => [
     vote.rounds.map((round) => [round.status, round.ballots, round.void !== undefined, round.public, round.official]),
-    vote.rounds.map(({ round }) => tallyOf(state, vote.id, round)?.result?.decision?.is),
+    vote.rounds
+      .map(({ round }) => tallyOf(state, vote.id, round)?.result?.decision ?? {})
+      .map(({ is, options }) => [is, vote.role === 'priorities' && options?.length]),
     steps.findLast((step) => step.do === 'stands' && step.item === vote.id)?.round,
     !!vote.replaces,
   ];

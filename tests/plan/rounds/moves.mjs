@@ -1,5 +1,6 @@
 // What can happen next to the vote on the projector: the console's own buttons, the room's ballots, and released commands.
 
+import { TIE_BREAK_ONLY, beginCarry, mayAddPlaces } from '../../../web/desk/ideas/carry.js';
 import { tiedIn } from '../../../web/desk/ideas/runoff.js';
 import { others, primary, roundActs } from '../../../web/desk/present/actions.js';
 import {
@@ -17,7 +18,8 @@ const ROUNDS_MAX = 2;
 export const subjectOf = ({ items }) => items[items.vote.replaced_by ?? 'vote'];
 
 /** Whether a move belongs to a meeting in which nothing goes wrong. */
-export const isUsual = (name) => /^(show|another-round|hold-runoff|return|(open|vote|close|reveal)(-.+)?)$/.test(name);
+export const isUsual = (name) =>
+  /^(show|another-round|hold-runoff|adopt-both|return|(open|vote|close|reveal)(-.+)?)$/.test(name);
 
 /** Sends commands in order. */
 const sending =
@@ -76,9 +78,19 @@ function* roundMoves(desk, item) {
 }
 
 function* tieMoves({ state }, item) {
-  const [tied] = tiedIn(state, item);
-  if (!tied || itemsInOrder(state).some(({ runoff_of }) => runoff_of)) return;
-  yield ['break-tie', sending({ do: 'tiebreak', item: item.id, round: item.current, options: [tied] })];
+  const tied = tiedIn(state, item);
+  if (tied.length === 0) return;
+  if (mayAddPlaces(item) && beginCarry(state, item).into === TIE_BREAK_ONLY)
+    yield [
+      'adopt-both',
+      async ({ commands }) => {
+        commands.carry(item);
+        commands.sayCarry({ marks: Object.fromEntries(tied.map((id) => [id, { ticked: true }])) });
+        await commands.takeCarry();
+      },
+    ];
+  if (itemsInOrder(state).some(({ runoff_of }) => runoff_of)) return;
+  yield ['break-tie', sending({ do: 'tiebreak', item: item.id, round: item.current, options: [tied[0]] })];
   yield [
     'hold-runoff',
     async ({ commands }) => {

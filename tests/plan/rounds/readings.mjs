@@ -75,6 +75,7 @@ export const readConsole = memoised(async (state) => {
     ...readResult(body, { verdict: '.live .decision', turnout: '.people-line', rows: '.live .bar' }),
     round: Number(viewed?.dataset.act.replace('round-', '') ?? 1),
     next: body.querySelector('.acts-main .button').dataset.act,
+    controls: body.querySelector('.controls').textContent, // with the closed menu
     offers: body.querySelectorAll('.controls [data-act]').map(({ dataset }) => dataset.act),
   };
 });

@@ -21,6 +21,7 @@ import {
 import { subjectOf } from './moves.mjs';
 import { nameOf } from './readings.mjs';
 import { i18n } from './session.mjs';
+import { expectedPriorities, tieDocumentRules, tieScreenRules } from './tie_rules.mjs';
 
 const hasTotals = ({ status, ballots }) => status === 'closed' && ballots > 0;
 
@@ -122,6 +123,8 @@ export function* screenRules(seen) {
       yield `the ${name} tells of each annulled result`;
   if (is_closed && projector.has_figures && !givesVerdict(projector, desk.verdict, desk))
     yield 'the console and the projector give one verdict';
+  const priorities = is_closed && expectedPriorities(state, vote, official, steps);
+  if (priorities) yield* tieScreenRules(priorities, is_public ? screens : { console: desk });
 }
 
 /** @param {{move: string, before: object, after: object, stage: object, projector: object}} seen the console's states, and a fresh projector's state and reading */
@@ -165,6 +168,9 @@ export async function* documentRules(session, state) {
     adopted = vote.role === 'priorities' && tally ? (tally.result.decision.options ?? []) : [];
   if (String(objectives.map(({ option }) => option)) !== String(adopted))
     yield 'only the official round gives objectives';
+  const priorities = expectedPriorities(state, vote, official, session.steps),
+    documents = { objectives: objectives.map(({ option }) => option), page: text, report: htmlText(report) };
+  if (priorities) yield* tieDocumentRules(vote, priorities, documents);
 
   if (tally) {
     if (!wordsIn(text).includes(wordsIn(verdictText(i18n, vote, tally.sheet))))

@@ -28,6 +28,18 @@ export const SCENARIOS = {
       return { vote: [{ points: { [first]: 3, [second]: 2 } }, {}] };
     },
   },
+  'a tie among priorities': {
+    agenda: agendaWith({
+      ...{ title: 'What comes first?', role: 'priorities', method: 'dots', results: 'live', batch: 1 },
+      ...{ params: { dots: 5, cap: 3, seats: 2 }, options: optionsOf('Laboratory', 'School', 'Water') },
+    }),
+    ballots({ options, round, runoff_of }) {
+      const ids = options.map(({ id }) => id);
+      if (runoff_of) return { vote: [{ choice: ids[1] }], 'vote-tied': ids.map((choice) => ({ choice })) };
+      // Each round has another clear winner, so a tie-break does not fit the other round.
+      return { vote: [{ points: Object.fromEntries(ids.map((id, at) => [id, at === round - 1 ? 3 : 1])) }] };
+    },
+  },
   'a secret motion': {
     agenda: agendaWith({
       ...{ title: 'Change the statutes?', role: 'motion', method: 'plurality', secrecy: 'secret' },
