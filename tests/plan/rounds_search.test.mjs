@@ -15,7 +15,7 @@ import { SCENARIOS } from './rounds/scenarios.mjs';
 import { consoleOf, openSession } from './rounds/session.mjs';
 
 const { SAWT_DEPTH, SAWT_FULL } = process.env;
-const DEPTH = Number(SAWT_DEPTH ?? (SAWT_FULL === '1' ? Infinity : 7));
+const depthOf = ({ depth = 7 }) => Number(SAWT_DEPTH ?? (SAWT_FULL === '1' ? Infinity : depth));
 
 /** A server admits only so many new workshops from one address in a minute. */
 const WORKSHOPS_PER_SERVER = 48;
@@ -119,7 +119,8 @@ async function visitAll(jobs, scenario, known) {
 
 for (const [name, scenario] of Object.entries(SCENARIOS))
   test(`no state of ${name} breaks a rule`, async (t) => {
-    const known = new Set();
+    const known = new Set(),
+      depth_max = depthOf(scenario);
     let jobs = [[{ path: [], steps: [{ type: 'act', do: 'show', item: 'vote' }] }, undefined]],
       moves = 0,
       is_complete = true;
@@ -134,8 +135,8 @@ for (const [name, scenario] of Object.entries(SCENARIOS))
       moves += jobs.length;
       const next = visited.flatMap((node) => node.moves.map((move) => [node, move]));
       // A second secret result and the end of a runoff take nine moves, so the usual course has no limit.
-      jobs = next.filter(([{ path }, move]) => depth < DEPTH || [...path, move].every(isUsual));
+      jobs = next.filter(([{ path }, move]) => depth < depth_max || [...path, move].every(isUsual));
       is_complete &&= jobs.length === next.length;
     }
-    t.diagnostic(`${known.size} states, ${moves} moves, ${is_complete ? 'complete' : `up to depth ${DEPTH}`}`);
+    t.diagnostic(`${known.size} states, ${moves} moves, ${is_complete ? 'complete' : `up to depth ${depth_max}`}`);
   });

@@ -3,13 +3,13 @@
 import { itemsInOrder } from '../../../web/shared/store.js';
 import { memoised, renderConsole, renderPhone, renderProjector, visibleText } from '../../support/screens.mjs';
 import { annulmentsOn } from './annulment_wording.mjs';
+import { i18n } from './session.mjs';
 
 /** Unlike its id, this is the same in every workshop. */
 export const nameOf = (item) => (item?.runoff_of ? 'runoff' : item?.replaces ? 'replacement' : item?.id);
 
 const textOf = (root, selector) => visibleText(root.querySelector(selector));
 const textsOf = (root, selector) => root.querySelectorAll(selector).map(visibleText).filter(Boolean);
-const numberIn = (text, pattern) => (pattern.test(text) ? Number(pattern.exec(text)[1]) : undefined);
 
 /** The closed round whose check code this element has. Some votes hide the code. */
 function checkedRound(state, element) {
@@ -29,7 +29,7 @@ function readResult(root, { verdict, turnout, rows }) {
     marked: shown.flatMap((row) => (row.hasAttribute('data-lead') ? row.dataset.option : [])).sort(),
     verdict: textsOf(root, verdict).join('. '),
     tone: root.querySelectorAll(verdict).find(visibleText)?.dataset.tone,
-    voted: numberIn(textOf(root, turnout), /^Voted: (\d+)/),
+    voted: Number(/^Voted: (\d+)/.exec(textOf(root, turnout))?.[1]),
     notices: textsOf(root, '.annulled > li'),
     annulments: annulmentsOn(root),
   };
@@ -49,8 +49,8 @@ export const readProjector = memoised(async (state) => {
     checked_round: checkedRound(state, body.querySelector('[data-fact="check"] .code')),
     status: textOf(body, '.tag-status'),
     spoken: visibleText(Object.assign(body.querySelector('#status'), { className: '' })),
-    promises: visibleText(body).includes('Results will be shown shortly'),
-    compared: numberIn(textOf(body, '.legend'), /round (\d+)/),
+    promises: visibleText(body).includes(i18n.t('closed_hidden')),
+    compared: body.querySelector('.fill-before') && Number(/round (\d+)/.exec(textOf(body, '.legend'))[1]),
     open_round: textOf(body, '[data-part="open-round"]'),
   };
 });

@@ -68,7 +68,7 @@ const givesVerdict = (projector, whole, other) =>
 function* projectorRules(vote, projector, { official, current }) {
   const { round, status, ballots } = vote.rounds[projector.round - 1],
     is_looking_back = vote.status === 'open' && round !== current;
-  if (round !== official && projector.status === 'Final results') yield 'only the official round is final';
+  if (round !== official && projector.status === i18n.t('final')) yield 'only the official round is final';
   if (projector.promises && round !== official) yield 'the projector promises only the official result';
   if (!is_looking_back && projector.round_label !== roundLabel(vote, round)) yield 'the projector names its round';
   if (!is_looking_back && status !== 'waiting' && projector.voted !== ballots) yield 'the projector gives the turnout';

@@ -11,7 +11,7 @@ const agendaWith = (vote, ...later) =>
 
 /**
  * `ballots` names each way in which the room can vote in a round. The first ballot is that of the phone that is observed.
- * `other_list` is the list of a replacement.
+ * `other_list` is the list of a replacement. `depth` replaces the usual limit on the length of a sequence.
  */
 export const SCENARIOS = {
   'a live vote on priorities that a later step uses': {
@@ -33,6 +33,7 @@ export const SCENARIOS = {
       ...{ title: 'What comes first?', role: 'priorities', method: 'dots', results: 'live', batch: 1 },
       ...{ params: { dots: 5, cap: 3, seats: 2 }, options: optionsOf('Laboratory', 'School', 'Water') },
     }),
+    depth: 6, // enough to settle the tie, undo that, and come back
     ballots({ options, round, runoff_of }) {
       const ids = options.map(({ id }) => id);
       if (runoff_of) return { vote: [{ choice: ids[1] }], 'vote-tied': ids.map((choice) => ({ choice })) };

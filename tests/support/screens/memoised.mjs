@@ -1,7 +1,7 @@
 // Lets a test that visits many workshops render each distinct state once.
 
 /** Members of a state or a receipt that differ between two workshops with the same history. */
-const INCIDENTAL = new Set('check code entry join last leaf now pages shown token voter'.split(' '));
+const INCIDENTAL = new Set('check code entries entry join last leaf now pages shown token voter'.split(' '));
 
 /** Of a message, and of a vote that the console has made. */
 const RANDOM_ID = /\b([\da-f]{24}|vote-\w{8})\b/g;
