@@ -4,8 +4,9 @@ if(SAWT_SANITIZE MATCHES thread)
 endif()
 
 find_program(NODE node REQUIRED)
+list(APPEND not_basic plan_pairs)  # it holds dozens of days, so it is in the extended tier
 foreach(name added_content assistant_effects attendance attendance_grid decisions edited_content follow_up for_funder hidden_options hostile_texts idea_board killed_tables languages logo meeting_rules next_step
-    number_sheet one_page one_value open_answers paper_ballots register_history register_limits register_projects register_releases
+    number_sheet one_page one_value open_answers pairs paper_ballots register_history register_limits register_projects register_releases
     plain_polls presenter_slides sample quorum_with_cards report_history revisions roles rounds_search runoff same_outcome schemas shared_sheet signed_strategy slides_content
     strategy_layout templates tie_break verdicts vote_again vote_log vote_log_recount word_file)
   add_test(NAME plan_${name} COMMAND ${NODE} --test --test-reporter=spec ${CMAKE_CURRENT_SOURCE_DIR}/${name}.test.mjs)
@@ -14,3 +15,4 @@ foreach(name added_content assistant_effects attendance attendance_grid decision
 endforeach()
 set_tests_properties(plan_attendance_grid plan_register_history plan_register_limits PROPERTIES TIMEOUT 900)  # sanitizers slow their long cases
 set_tests_properties(plan_rounds_search PROPERTIES TIMEOUT 7200)  # the complete search of `./dev test full`
+set_tests_properties(plan_pairs PROPERTIES TIMEOUT 3600)  # every slip on every day, in `./dev test full`

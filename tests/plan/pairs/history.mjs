@@ -1,0 +1,117 @@
+// What a day with annulments must say about them: one line beside the result, and everything in the history.
+
+import { needsTypedReason } from '../../../web/desk/present/vote_again.js';
+import { itemsInOrder } from '../../../web/shared/store.js';
+import { plain, textOf } from './outputs.mjs';
+import { ANNULLED_BALLOT, sheetOf, splitHistory } from './permitted.mjs';
+
+const inLanguage = (text, lang) => plain(text[lang] ?? text);
+const numbersIn = (text) => (text.match(/\d+/g) ?? []).map(Number);
+
+/** A language may have a word for one, and Arabic also has a form for two. */
+const hasNumber = (text, number, lang) => numbersIn(text).includes(number) || number <= (lang === 'ar' ? 2 : 1);
+
+const textsOf = (element, selector) => [...element.querySelectorAll(selector)].map(textOf).filter(Boolean);
+
+/** The parts of the full report that are about these votes. */
+const sectionsOf = (report, ids, inner = '') =>
+  textsOf(report, ids.map((id) => `[data-item="${id}"] ${inner}`).join(','));
+
+/** The files that have a vote's result, without their History chapters. Only priorities are in a strategy. */
+const filesOf = (documents, vote, lang) => ({
+  slides: documents.slides,
+  minutes: splitHistory(documents.minutes, lang).body,
+  ...(vote.role === 'priorities' && {
+    strategy: splitHistory(documents.strategy, lang).body,
+    'slides of the strategy': documents.strategy_slides,
+  }),
+});
+
+function* lineFaults(vote, annulments, { open, closed, documents }, lang) {
+  const [line] = textsOf(closed.projector, '[data-history]');
+  if (!line) return yield ['projector', 'has no history line'];
+
+  const ballots = annulments.reduce((sum, one) => sum + one.ballots, 0),
+    numbers = [ballots, annulments.length];
+  if (!numbers.every((one) => hasNumber(line, one, lang)) || numbersIn(line).some((one) => !numbers.includes(one)))
+    yield ['projector', `“${line}” must give ${ballots} ballots in ${annulments.length} annulled votes`];
+  for (const { reason } of needsTypedReason(vote) ? annulments : [])
+    if (!line.includes(inLanguage(reason, lang))) yield ['projector', `“${line}” lacks the typed reason`];
+
+  for (const [name, page] of Object.entries({ ...closed, printed: documents.printed })) {
+    const lines = page ? textsOf(page, '[data-history]') : [line];
+    if (lines.join('\n') !== line) yield [name, `must have the history line once, but has ${JSON.stringify(lines)}`];
+  }
+  for (const name of ['projector', 'console']) {
+    const lines = textsOf(open[name], '[data-history]');
+    if (lines.length !== 1 || !lines[0].startsWith(line) || lines[0] === line)
+      yield [name, `must have the history line and a request while open, but has ${JSON.stringify(lines)}`];
+  }
+  if (!textsOf(documents.report, '[data-history]').includes(line)) yield ['report', 'lacks the history line'];
+  for (const [name, text] of Object.entries(filesOf(documents, vote, lang)))
+    if (!text.includes(line)) yield [name, 'lacks the history line'];
+}
+
+function* phoneFaults({ open, closed }) {
+  for (const [moment, { tester }] of Object.entries({ open, closed }))
+    if (textsOf(tester, ANNULLED_BALLOT).length === 0)
+      yield [`tester’s phone, ${moment}`, 'does not say that its ballot was annulled'];
+}
+
+/** A notice that is due is in every document with the result, and one that is not due is nowhere. */
+function* noticeFaults(kind, is_due, vote, documents, lang) {
+  const selector = `[data-notice="${kind}"]`,
+    texts = sectionsOf(documents.report, [vote.id], selector);
+  if (is_due !== texts.length > 0) yield ['report', `${is_due ? 'lacks' : 'must not have'} the notice ${kind}`];
+  if (!is_due) return;
+  const printed = documents.printed && { printed: textsOf(documents.printed, selector).join('\n') };
+  for (const [name, text] of Object.entries({ ...printed, ...filesOf(documents, vote, lang) }))
+    if (!texts.every((one) => text.includes(one))) yield [name, `lacks the notice ${kind}`];
+}
+
+function* recordFaults(meeting, vote, annulment, documents, lang) {
+  const { item, round, ballots } = annulment,
+    reason = inLanguage(annulment.reason, lang),
+    lacks = `lacks the annulment of ${ballots} ballots with the reason “${reason}”`,
+    states = (lines) => lines.some((line) => line.includes(reason) && hasNumber(line, ballots, lang));
+  for (const name of ['minutes', 'strategy'].filter((file) => file in filesOf(documents, vote, lang)))
+    if (!states(splitHistory(documents[name], lang).history.split('\n'))) yield [`History of the ${name}`, lacks];
+  if (!states(sectionsOf(documents.report, [item]))) yield ['report', lacks];
+
+  const number = itemsInOrder(meeting.desk.state).findIndex(({ id }) => id === item) + 1,
+    rows = sheetOf(documents.vote_log, { number, round })?.rows ?? [],
+    has_reason = rows.some(([first]) => first.includes(reason));
+  if (!has_reason || !numbersIn(rows[1][0]).includes(ballots)) yield ['vote log', lacks];
+  if (!rows[0]?.[0].includes(inLanguage(annulment.title, lang)))
+    yield ['vote log', 'does not quote the annulled round in the wording that its voters saw'];
+}
+
+/**
+ * @param {import('./meeting.mjs').Meeting} meeting at the end of its day
+ * @param {{screens: {step: number, moment: string}[], documents: object}} outputs @param {string} lang
+ * @returns {Generator<[string, string]>} each output that omits or misstates something, and what
+ */
+export function* historyFaults(meeting, { screens, documents }, lang) {
+  for (const step of new Set(screens.map((one) => one.step))) {
+    const vote = meeting.vote(step),
+      annulments = meeting.annulments.filter((one) => one.step === step),
+      [open, closed] = screens.filter((one) => one.step === step).map(({ pages }) => pages),
+      final_ballots = meeting.day.members.length;
+
+    const has_other_result = annulments.some(({ is_contrary, ballots }) => is_contrary && 2 * ballots >= final_ballots),
+      has_earlier_motion = !!vote.in_favour && annulments.some(({ item }) => item !== vote.id);
+    yield* noticeFaults('other-result', has_other_result, vote, documents, lang);
+    yield* noticeFaults('earlier-motion', has_earlier_motion, vote, documents, lang);
+
+    if (annulments.length > 0) {
+      yield* lineFaults(vote, annulments, { open, closed, documents }, lang);
+      yield* phoneFaults({ open, closed });
+      for (const annulment of annulments) yield* recordFaults(meeting, vote, annulment, documents, lang);
+    } else {
+      const pages = [...Object.entries(open), ...Object.entries(closed), ['printed', documents.printed]];
+      for (const [name, page] of pages)
+        if (page && textsOf(page, `[data-history], ${ANNULLED_BALLOT}`).length > 0)
+          yield [name, 'tells of an annulment, but there was none'];
+    }
+  }
+}
