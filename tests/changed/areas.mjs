@@ -13,7 +13,7 @@ export const SUBJECTS = {
     networks own_ways partly_told parts phone_ballot phone_drafts phone_following phone_forms reasons_and_numbers receipts secrecy slide_images
     documented_hooks survey_answering table_writing tablet voting writing`,
   projector: `audience_questions category_board chart_images charts counting_up gliding ideas live_results main_job meaning
-    documented_hooks partly_told pictures plan reasons_and_numbers slide_images stage_follow_up stage_text tables templates wall`,
+    documented_hooks pairs partly_told pictures plan reasons_and_numbers slide_images stage_follow_up stage_text tables templates wall`,
   results:
     'chart_images console_modes documented_hooks every_act main_job meaning idea_board print_fonts result_notes secrecy sharing verify_now',
   verification: 'check check_cards compare every_act plan_choices receipts verify_now',
