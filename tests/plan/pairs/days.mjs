@@ -64,9 +64,6 @@ const priorities = {
   contrary: points([[5, 6, 7]]),
 };
 
-/** The start page names a workshop after its only question. */
-const oneVote = (fields) => ({ title: QUESTION, ...fields });
-
 const IDEAS = ['مختبر فحص', 'تدريب', 'مختبر فحص', 'تسويق', 'تدريب', 'مختبر فحص'];
 
 const PROJECTS = [
@@ -133,9 +130,9 @@ const ASSEMBLY_STEPS = [
 const letterhead = { host: text('تجمع الجلود', 'Leather cluster'), place: text('الخليل', 'Hebron') };
 
 export const DAYS = {
-  priorities: { agenda: oneVote(), members: MEMBERS.map(() => undefined), steps: [priorities] },
+  priorities: { agenda: {}, members: MEMBERS.map(() => undefined), steps: [priorities] },
   weighted: {
-    agenda: oneVote({ groups: GROUPS.map((group, at) => ({ ...group, weight: at + 1 })) }),
+    agenda: { groups: GROUPS.map((group, at) => ({ ...group, weight: at + 1 })) },
     members: MEMBERS,
     steps: [priorities],
   },

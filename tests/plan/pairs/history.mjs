@@ -11,7 +11,11 @@ const numbersIn = (text) => (text.match(/\d+/g) ?? []).map(Number);
 /** A language may have a word for one, and Arabic also has a form for two. */
 const hasNumber = (text, number, lang) => numbersIn(text).includes(number) || number <= (lang === 'ar' ? 2 : 1);
 
-const textsOf = (element, selector) => [...element.querySelectorAll(selector)].map(textOf).filter(Boolean);
+const textsOf = (element, selector) =>
+  [...element.querySelectorAll(selector)]
+    .filter((one) => !one.closest('[hidden]'))
+    .map(textOf)
+    .filter(Boolean);
 
 /** The parts of the full report that are about these votes. */
 const sectionsOf = (report, ids, inner = '') =>

@@ -14,7 +14,8 @@ function agendaOf(day, slips) {
   const prepared = ({ vote }, step) =>
       slips.reduce((draft, slip) => (slip.step === step && slip.prepare?.(draft)) || draft, vote),
     items = day.steps.filter(({ vote }) => vote).map(prepared);
-  return { sawt: 1, languages: ['ar', 'en'], ...day.agenda, items };
+  // The start page names a workshop after its only question.
+  return { sawt: 1, languages: ['ar', 'en'], title: items[0].title, ...day.agenda, items };
 }
 
 /**

@@ -37,11 +37,15 @@ const TIME = /(?<!\d)(09|1[0-2]):\d\d(–(09|1[0-2]):\d\d)?/g;
 /** A reopened vote repeats its times of opening and closing. */
 const REPEATED_TIMES = /((?: · [^·\n]+ TIME UTC){2})\1+/g;
 
+/** Stands where a permitted text was. */
 const GAP = '\u{e000}';
 
-/** Removes each GAP, with the separator that joined it to its neighbour. */
+/** A strategy quotes a vote's question before each of its notices. */
+const QUOTED_QUESTION = new RegExp(`[“«][^”»\\n]+[”»]: (?=${GAP})`, 'gu');
+
+/** Removes each GAP, with its quoted question and the separator that joined it to its neighbour. */
 const closeGaps = (text) =>
-  text.replace(new RegExp(`(?: [/·] |\\n)${GAP}(?= [/·|] | \\|$|$)|${GAP}(?: [/·] |\\n)?`, 'gmu'), '');
+  text.replace(QUOTED_QUESTION, '').replace(new RegExp(` [/·] ${GAP}(?= [/·|] | \\|$|$)|${GAP}(?: [/·] )?`, 'gmu'), '');
 
 /** A message as documents have it. */
 const message = (lang, key) =>
@@ -196,9 +200,7 @@ export function comparableTexts(meeting, { screens, documents }, lang) {
   /** Files have no marks, so they lose the exact texts that are marked in the day's pages. They keep their round numbers. */
   const unmarked = (text, ...selectors) => withoutTexts(text, pages, selectors),
     withoutRound = (text) => text.replace(new RegExp(` · ${patternOf(message(lang, 'round'))}`, 'gu'), ''),
-    console_round = new RegExp(`${patternOf(plain(books.get(lang).core.round))}( · )?`, 'gu'),
-    /** The slides of the strategy quote the question before each notice. */
-    quoted_question = new RegExp(`[“«][^”»\\n]+[”»]: ${GAP}`, 'gu');
+    console_round = new RegExp(`${patternOf(plain(books.get(lang).core.round))}( · )?`, 'gu');
 
   for (const {
     step,
@@ -221,10 +223,7 @@ export function comparableTexts(meeting, { screens, documents }, lang) {
       withoutRound(unmarked(withRowsOnOneLine(splitHistory(documents[name], lang).body), WARNINGS, HISTORY_LINE)),
     );
   texts.set('slides', unmarked(documents.slides, WARNINGS, HISTORY_LINE));
-  texts.set(
-    'slides of the strategy',
-    unmarked(documents.strategy_slides, WARNINGS, HISTORY_LINE).replace(quoted_question, GAP),
-  );
+  texts.set('slides of the strategy', unmarked(documents.strategy_slides, WARNINGS, HISTORY_LINE));
   for (const [name, rows] of Object.entries({
     workbook: workbookRows(documents.workbook, rounds, lang),
     'vote log': voteLogRows(documents.vote_log, rounds),

@@ -99,6 +99,7 @@ const rewordedQuestion = (kind, { closes }) => ({
       { voters: MORE_THAN_HALF, kind, reason },
       replacementCommands(state, vote, what, reason),
     );
+    if (!meeting.day.agenda.title) await meeting.act({ do: 'agenda', what: { title: what.title } }); // it is named after the question
   },
 });
 
