@@ -45,7 +45,9 @@ const QUOTED_QUESTION = new RegExp(`[“«][^”»\\n]+[”»]: (?=${GAP})`, 'gu
 
 /** Removes each GAP, with its quoted question and the separator that joined it to its neighbour. */
 const closeGaps = (text) =>
-  text.replace(QUOTED_QUESTION, '').replace(new RegExp(` [/·] ${GAP}(?= [/·|] | \\|$|$)|${GAP}(?: [/·] )?`, 'gmu'), '');
+  text
+    .replace(QUOTED_QUESTION, '')
+    .replace(new RegExp(` [/·] ${GAP}(?= [/·|] | \\|$|$)|${GAP}(?: [/·] |\\. )?`, 'gmu'), '');
 
 /** A message as documents have it. */
 const message = (lang, key) =>
