@@ -16,7 +16,7 @@ set(basic_tests unit counting documents privacy releases lifecycle transfer
   "plan_.*" "workspaces_.*" "docs_.*" edited_agenda wifi_password strangers input_files desktop
   connection_check built_in_pages following language_fallback scale_labels "script_.*" browser_main_job)
 # These match a pattern above, but need other tools or search many states.
-set(not_basic plan_schemas docs_catalogues docs_browsers plan_rounds_search plan_attendance_grid plan_assistant_effects plan_revisions
+set(not_basic plan_pairs plan_schemas docs_catalogues docs_browsers plan_rounds_search plan_attendance_grid plan_assistant_effects plan_revisions
   plan_editions plan_register_history)
 list(JOIN basic_tests | basic_pattern)
 

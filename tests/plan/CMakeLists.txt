@@ -4,7 +4,6 @@ if(SAWT_SANITIZE MATCHES thread)
 endif()
 
 find_program(NODE node REQUIRED)
-list(APPEND not_basic plan_pairs)  # it holds dozens of days, so it is in the extended tier
 foreach(name added_content assistant_effects attendance attendance_grid decisions edited_content follow_up for_funder hidden_options hostile_texts idea_board killed_tables languages logo meeting_rules next_step
     number_sheet one_page one_value open_answers pairs paper_ballots register_history register_limits register_projects register_releases
     plain_polls presenter_slides sample quorum_with_cards report_history revisions roles rounds_search runoff same_outcome schemas shared_sheet signed_strategy slides_content

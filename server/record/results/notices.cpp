@@ -47,7 +47,10 @@ bool changes_translation(const amendment& edit, std::string_view first_language)
     return edit.after.by_language.size() > 1 &&
         std::any_of(edit.after.by_language.begin(), edit.after.by_language.end(), [&](const auto& one) {
             return one.first != first_language &&
-                std::none_of(old.begin(), old.end(), [&](const auto& before) { return before.second == one.second; });
+                std::none_of(old.begin(), old.end(), [&](const auto& before) {
+                    return before.second == one.second ||
+                        (before.first == one.first && differs_only_in_spelling(before.second, one.second));
+                });
         });
 }
 

@@ -13,13 +13,16 @@
 //
 // With `restarts`, the server is killed and started again midway. Slips that share a moment happen in the order of SLIPS.
 
+import { definitionOf } from '../../../web/desk/editor/item_definition.js';
 import { stockReason } from '../../../web/desk/present/annul_round.js';
 import {
   entryOf,
   needsTypedReason,
   repeatCommand,
   replacementCommands,
+  titleCommands,
   withEntries,
+  withQuestion,
 } from '../../../web/desk/present/vote_again.js';
 import { TESTER } from './meeting.mjs';
 
@@ -91,15 +94,12 @@ const rewordedQuestion = (kind, { closes }) => ({
     if (closes) await meeting.onVote('close', step);
     const { state } = meeting.desk,
       vote = meeting.vote(step),
-      what = { ...withEntries(state, vote, entriesOf(vote), english), title: meeting.day.steps[step].vote.title },
+      what = withQuestion(definitionOf(vote, {}), meeting.day.steps[step].vote.title),
       reason = 'The question was unclear';
-    await annul(
-      meeting,
-      step,
-      { voters: MORE_THAN_HALF, kind, reason },
-      replacementCommands(state, vote, what, reason),
-    );
-    if (!meeting.day.agenda.title) await meeting.act({ do: 'agenda', what: { title: what.title } }); // it is named after the question
+    await annul(meeting, step, { voters: MORE_THAN_HALF, kind, reason }, [
+      ...replacementCommands(state, vote, what, reason),
+      ...titleCommands(state, vote.title, what.title),
+    ]);
   },
 });
 

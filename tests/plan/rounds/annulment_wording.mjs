@@ -1,24 +1,28 @@
 // How the screens and the printed page word annulled rounds. The rules take every such expectation from here.
 
+import { needsTypedReason } from '../../../web/desk/present/vote_again.js';
 import { visibleText } from '../../support/screens.mjs';
 
 /** Without direction marks, and without the punctuation that differs between a sentence and a list. */
 export const wordsIn = (text) => (text.match(/[\p{L}\p{N}]+/gu) ?? []).join(' ');
 
-const statesEach = (text, rounds) =>
-  rounds.every((round) => wordsIn(text).includes(`reason ${round.void} ballots ${round.ballots}`));
+/** The history line of a rendered screen. */
+export const annulmentsOn = (body) => visibleText(body.querySelector('[data-history]'));
 
-/** The part of a rendered screen that tells of other, annulled rounds. */
-export const annulmentsOn = (body) => body.querySelectorAll('.annulled > li').map(visibleText).join(' ');
+/** @param {string} text of a screen or page @param {object} vote @param {object[]} rounds the annulled ones that have ballots */
+export function statesAnnulments(text, vote, rounds) {
+  if (rounds.length === 0) return !/earlier votes? with/.test(text);
+  const ballots = rounds.reduce((sum, round) => sum + round.ballots, 0),
+    votes = rounds.length === 1 ? 'An earlier vote' : `${rounds.length} earlier votes`,
+    reasons = needsTypedReason(vote) ? rounds.map((round) => `Reason ${round.void}`) : [];
+  return [`${votes} with ${ballots} ballot`, ...reasons].every((part) => wordsIn(text).includes(part));
+}
 
-/** @param {string} text from `annulmentsOn` @param {object[]} rounds the annulled ones that have ballots */
-export const screenStatesAnnulments = statesEach;
-
-/** @param {string} text of the whole printed page @param {object[]} rounds the annulled ones that have ballots */
-export const pageStatesAnnulments = statesEach;
-
-/** What the projector and the phone call a round. Empty if they give it no number. */
-export const roundLabel = (vote, round) => (vote.round > 1 ? `Round ${round}` : '');
+/** What the projector and the phone call a round. It has a number only beside another that counts or is still to be held. */
+export function roundLabel({ rounds }, round) {
+  const counts = (one) => one.void === undefined && (one.ballots > 0 || one.status !== 'closed');
+  return rounds.some((other) => other.round !== round && counts(other)) ? `Round ${round}` : '';
+}
 
 /** What the projector says of an open round that people could think is over. */
 export const openRoundSentence = (vote) => `Round ${vote.round} is open. Votes from earlier rounds do not carry over.`;

@@ -11,13 +11,7 @@ import { tallyOf } from '../../../web/shared/store.js';
 import { readCsv } from '../../browser/room/recount.mjs';
 import { named } from '../../browser/room/taken_home.mjs';
 import { htmlText } from '../../documents/html_text.mjs';
-import {
-  openRoundSentence,
-  pageStatesAnnulments,
-  roundLabel,
-  screenStatesAnnulments,
-  wordsIn,
-} from './annulment_wording.mjs';
+import { openRoundSentence, roundLabel, statesAnnulments, wordsIn } from './annulment_wording.mjs';
 import { subjectOf } from './moves.mjs';
 import { nameOf } from './readings.mjs';
 import { i18n } from './session.mjs';
@@ -79,9 +73,8 @@ function* projectorRules(vote, projector, { official, current }) {
       yield 'no comparison points to one secret ballot';
     if (vote.in_favour && before.ballots !== ballots) yield 'rounds of a motion are compared only at equal turnouts';
   }
-  const could_seem_over = round !== current || vote.rounds.at(-2)?.void !== undefined;
-  if (vote.status === 'open' && could_seem_over && projector.open_round !== openRoundSentence(vote))
-    yield 'the projector names the open round beside an earlier one, and after an annulment';
+  if (projector.open_round !== (is_looking_back ? openRoundSentence(vote) : ''))
+    yield 'the projector names the open round beside an earlier one, and nowhere else';
 }
 
 /**
@@ -119,8 +112,11 @@ export function* screenRules(seen) {
   const is_annulled = vote.rounds[current - 1].void !== undefined,
     screens = { projector, console: desk, ...(phone?.view === 'results' && { phone }) };
   for (const [name, { annulments }] of Object.entries(screens))
-    if (!is_annulled && !screenStatesAnnulments(annulments, discardedRounds(state, vote)))
+    if (!is_annulled && !statesAnnulments(annulments, vote, discardedRounds(state, vote)))
       yield `the ${name} tells of each annulled result`;
+  const asks_to_vote_again = vote.status === 'open' && discardedRounds(state, vote).length > 0;
+  if (projector.annulments.includes('vote again') !== asks_to_vote_again)
+    yield 'the projector asks earlier voters to vote again only while the new vote is open';
   if (is_closed && projector.has_figures && !givesVerdict(projector, desk.verdict, desk))
     yield 'the console and the projector give one verdict';
   const priorities = is_closed && expectedPriorities(state, vote, official, steps);
@@ -177,8 +173,7 @@ export async function* documentRules(session, state) {
       yield 'the page gives the screens’ verdict';
     if (!text.includes(vote.rounds[official - 1].check)) yield 'the page has the official round’s check code';
     if (!page.includes('class="one-page"')) yield 'one vote prints as one page';
-    if (!pageStatesAnnulments(text, discardedRounds(state, vote)))
-      yield 'the page states each annulled result, with its reason and ballots';
+    if (!statesAnnulments(text, vote, discardedRounds(state, vote))) yield 'the page has the history line';
   }
 
   const was_shown =

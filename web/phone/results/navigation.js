@@ -1,6 +1,7 @@
 // What a participant without the projector needs around every view but a ballot: how far the agenda is, the audience question that
 // is being answered, and the tabs to earlier results and to the questions.
 
+import { describeRound } from '../../shared/current_round.js';
 import { el, setAttr, setShown, setText, setVar } from '../../shared/dom.js';
 import { tablet } from '../identity.js';
 import { FRAGMENT, goTo, isVoting } from './history.js';
@@ -27,7 +28,7 @@ let announced = 0;
 function showTabs(context, { name, item }) {
   const { i18n, session, late } = context,
     { stage } = session.state,
-    has_result_in_view = name === 'results' && !!item?.revealed,
+    has_result_in_view = name === 'results' && !!item && describeRound(item).is_public,
     current = name === 'history' ? results : name === 'questions' ? questions : name === 'receipts' ? null : now;
   setShown(results, (stage.results ?? 0) > Number(has_result_in_view) || name === 'history');
   setShown(questions, !!stage.questions && !!late.get('questions'));
