@@ -1,4 +1,4 @@
-// The controls of Vote again, Duplicate and Adopt both. tests/plan/rounds_search.test.mjs checks the states that they lead to.
+// The controls of Vote again, Clear my test, Duplicate and Adopt both. tests/plan/rounds_search.test.mjs checks the states that they lead to.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -37,16 +37,19 @@ inEachEngine('Vote again', (place) => {
     await desk.click('[data-dialog="round"] [data-act="round-sure"]');
     await desk.seesTextIn('[data-dialog="round"]', 'Choose');
     await desk.click('[data-act="again-test"]');
-    await desk.seesTextIn('[data-part="test-phone"]', 'a clean start removes the phone');
     await desk.click('[data-dialog="round"] [data-act="clean-start"]');
-    await desk.seesTextIn('[data-dialog="clean-start"]', 'votes (1)');
+    await desk.seesTextIn('[data-dialog="clean-start"]', 'The test ballots (1)');
     await desk.click('[data-dialog="clean-start"] [data-act="cancel"]');
     await desk.presses('round');
     await desk.click('[data-act="again-test"]');
     await desk.click('[data-dialog="round"] [data-act="round-sure"]');
+    await stage.shows({ status: 'waiting', round: '2' }); // the room is not there yet
+    await desk.presses('open');
     await stage.shows({ status: 'open', round: '2' });
-    await phone.seesTextIn('[data-notice="repeated"]', 'The earlier vote was annulled');
-    await phone.marks({ points: { school: 1 } });
+    await phone.seesTextIn('[data-part="annulled-ballot"]', 'The earlier vote was annulled');
+    await phone.seesTextIn('[data-option="water"] [data-points]', '3');
+    await phone.click('[data-option="water"] [data-action="minus"]');
+    await phone.click('[data-option="school"] [data-action="plus"]');
     for (const voter of await voters(t, running, [null, null]))
       voter.cast('vote', { points: { water: 1 } }, { round: 2 });
     await desk.seesTextIn('[data-part="turnout"]', '2 of 3');
@@ -73,9 +76,11 @@ inEachEngine('Vote again', (place) => {
     assert.match(await desk.valueIn('[data-field="new-options"]'), /Insurance/, 'Escape keeps the edited list');
     await desk.click('[data-dialog="round"] [data-act="round-sure"]');
     await phone.seesTextIn('main', 'Insurance');
-    await phone.seesTextIn('[data-notice="repeated"]', 'The options changed');
+    await phone.seesTextIn('[data-part="annulled-ballot"]', 'Insurance');
     await phone.seesTextIn('[data-option="school"] [data-points]', '1');
-    await desk.seesTextIn('[data-act="select"][data-item="vote"]', 'Annulled');
+    await desk.click('[data-part="history"] summary');
+    await desk.click('[data-part="history"] [data-act="select"][data-item="vote"]');
+    await desk.seesTextIn('.now .annulled', 'This round was annulled');
     const [replacement, replaced] = (await itemsOf(t, running)).sort((a, b) => !!a.replaced_by - !!b.replaced_by);
     assert.deepEqual(
       [replacement.status, replacement.options.map(({ text }) => text), replacement.rounds[0].ballots],
@@ -85,6 +90,44 @@ inEachEngine('Vote again', (place) => {
     assert.deepEqual(
       [desk, stage, phone].flatMap(({ page }) => errorsOf(page)),
       [],
+    );
+  });
+
+  test('Clear my test empties an open vote, and the projector shows how to join', async (t) => {
+    const { running, desk, stage } = await openRoom(place, t),
+      [tester] = await voters(t, running, [null]);
+    tester.cast('vote', { points: { water: 3 } });
+    await desk.click('.acts-more > [data-act="clear-test"]');
+    await desk.seesTextIn('[data-dialog="clean-start"] .button-act', 'Clear the test');
+    await desk.click('[data-dialog="clean-start"] [data-act="clean-start-sure"]');
+    await stage.shows({ view: 'join' });
+    const [{ status, rounds }, ...others] = await itemsOf(t, running);
+    assert.deepEqual([status, rounds.length, rounds[0].ballots, others], ['waiting', 1, 0, []]);
+  });
+
+  test('Fix spelling leads to Vote again when a motion’s amount changes, and keeps what was typed', async (t) => {
+    const [wrong, right] = [500, 50].map((amount) => `Raise the fee to ${amount} dinars`),
+      motion = poll('fee', { title: wrong, role: 'motion', in_favour: 'a' }),
+      running = await server(t, agendaOf([motion], { title: wrong })),
+      desk = await Desk.open(await place.context(t), running);
+    await desk.setsLanguage('en');
+    await desk.opens('fee');
+    for (const voter of await voters(t, running, [null, null, null])) voter.cast('fee', { choice: 'b' });
+    await desk.seesTextIn('[data-part="turnout"]', '3 of 3');
+
+    await desk.presses('amend');
+    await desk.fills('[data-dialog="amend"] input:not([data-option])', right);
+    await desk.click('[data-act="amend-vote-again"]');
+    await desk.click('[data-act="again-options"]');
+    assert.equal(await desk.valueIn('[data-field="new-question"]'), right);
+    await desk.fills('[data-field="why"]', 'A typing error');
+    await desk.click('[data-dialog="round"] [data-act="round-sure"]');
+    await desk.seesTextIn('[data-part="turnout"]', '0 of 3');
+    await desk.seesStatus('open');
+    const { title, items } = (await facilitator(t, running)).welcome.workshop;
+    assert.deepEqual(
+      [title, ...items.map((item) => [item.title, item.status, item.in_favour, item.rounds[0].void])],
+      [right, [wrong, 'closed', 'a', 'A typing error'], [right, 'open', 'a', undefined]],
     );
   });
 

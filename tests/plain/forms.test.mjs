@@ -231,6 +231,17 @@ test('only a repeated secret vote warns that its results can be compared', async
   assert.match((await join(running)).text, /can reveal your choice/);
 });
 
+test('only the voter whose ballot was annulled is asked to vote again, and is told if the result lacks it', async (t) => {
+  const { running, desk } = await hall(t, withVote({}), 'one'),
+    { visitor, next } = await (await join(running)).send({ choice: 'export' });
+  await desk.act('void', { item: 'one', then: 'repeat', text: 'A test' });
+  await desk.act('open', { item: 'one' });
+  assert.match((await visitor.open(next)).text, /Please vote again/);
+  assert.doesNotMatch((await join(running)).text, /Please vote again/);
+  await desk.act('close', { item: 'one' });
+  assert.match((await visitor.open(next)).text, /is not in this result/);
+});
+
 test('what two at one table write at once is joined', async (t) => {
   const options = ['1', '2'].map((id) => ({ id, text: hostile })),
     params = { each: 2, costs: [100, 500], money: '<img>' };

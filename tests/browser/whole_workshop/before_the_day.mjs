@@ -6,6 +6,23 @@ import { yesOrNo } from './agenda.mjs';
 import { keepsSettings } from './settings.mjs';
 
 /** @param {import('./workshop.mjs').Workshop} workshop @param {import('../room/people.mjs').Desk} desk */
+async function clearOwnTest({ screens }, desk) {
+  await desk.switchesTo('present');
+  await desk.click('[data-act="clear-test"]');
+  await screens.lookAt('console', desk.page, 'clear my test');
+  await desk.click('[data-act="clean-start-sure"]');
+  await desk.sees('the test is cleared', () => !document.querySelector('dialog[open]'));
+  await desk.switchesTo('prepare');
+}
+
+/** @param {import('./workshop.mjs').Workshop} workshop @param {import('../room/people.mjs').Desk} desk */
+async function clearFromChecklist({ screens }, desk) {
+  await opensInPrepare(desk, 'checklist');
+  await screens.lookAt('console', desk.page, 'check before the day');
+  await makesCleanStart(desk);
+}
+
+/** @param {import('./workshop.mjs').Workshop} workshop @param {import('../room/people.mjs').Desk} desk */
 async function testAndClear(workshop, desk) {
   const trial = yesOrNo('trial', 'سؤال للتجربة');
   await workshop.remote.act('add', { what: trial });
@@ -13,9 +30,8 @@ async function testAndClear(workshop, desk) {
   await workshop.addParticipants(1);
   const tester = workshop.crowd.pop();
   await tester.send({ type: 'cast', item: trial.id, round: 1, ballot: { choice: trial.options[0].id } });
-  await opensInPrepare(desk, 'checklist');
-  await workshop.screens.lookAt('console', desk.page, 'check before the day');
-  await makesCleanStart(desk);
+  if (workshop.scenario.seed % 2 === 0 && !workshop.scenario.survey) await clearOwnTest(workshop, desk);
+  else await clearFromChecklist(workshop, desk);
   await tester.connection.closed;
   await workshop.remote.act('remove', { item: (await workshop.state()).items.at(-1).id });
   await workshop.connect(); // forgets what it heard of the test

@@ -1,7 +1,7 @@
 // One line about people, with the head count beside it, then the quorum and the turnout by group.
 
 import { channelWords } from '../../shared/channels.js';
-import { describeRound } from '../../shared/current_round.js';
+import { currentRound, describeRound } from '../../shared/current_round.js';
 import { groupName } from '../../shared/group_table.js';
 import { isByTables } from '../../shared/projects.js';
 import { secrecyOf } from '../../shared/secrecy.js';
@@ -13,19 +13,20 @@ import { joinFacts } from '../components/format.js';
 import { Meter, Note, UserText } from '../components/text.jsx';
 import { HeadCountButton } from '../meeting/head_count_dialog.jsx';
 import { Overrides } from '../meeting/vote_rules.jsx';
+import { viewedRound } from '../state/ui.js';
 import { describePeople } from './people.js';
 
 /** @param {{vote: Item | null}} props */
 export function Turnout({ vote }) {
   const desk = useDesk(),
-    { t, i18n, state } = desk,
+    { t, i18n, state, ui } = desk,
     { line, hint, quorum, round, attendance, is_final } = describePeople(desk, vote),
     tally = vote && round ? tallyOf(state, vote.id, round) : null,
     is_secret = secrecyOf(vote) === 'secret';
   return (
     <>
       <div class="room-part stack gap-1" data-part="turnout" data-voted={attendance?.voted}>
-        {vote && describeRound(vote, round ?? vote.round).is_numbered && (
+        {vote && (describeRound(vote).is_numbered || viewedRound(vote, ui) !== currentRound(vote)) && (
           <h2 class="side-title">{t('round', { n: round ?? vote.round })}</h2>
         )}
         <p class="people-line num">{line}</p>

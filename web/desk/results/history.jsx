@@ -29,12 +29,11 @@ export function RoundSwitch({ item, round }) {
   return rounds.length > 1 && <Segmented label={t('rounds')} list={rounds} />;
 }
 
-/** The history line. Its details have every annulment, and lead to the rounds and votes that do not count. @param {{item: Item, round: number}} props */
+/** The history line, with details of every annulment and the way to the rounds and votes that do not count. @param {{item: Item, round: number}} props */
 export function History({ item, round }) {
   const { t, i18n, state, change } = useDesk(),
     line = roomHistoryLine(i18n, item, round),
     notices = noticesOf(i18n, item, round).filter((one) => one.is_detail || one.is_in_history_line),
-    has_switch = (item.rounds?.length ?? 0) > 1 && !describeRound(item, round).is_numbered,
     earlier = new Set(roundOf(item, round)?.earlier?.map((one) => state.items[one.item])),
     replaced = [...earlier].filter((vote) => vote?.replaced_by);
   return (
@@ -44,11 +43,10 @@ export function History({ item, round }) {
           {line}
         </p>
       )}
-      {(notices.length > 0 || has_switch) && (
+      {notices.length > 0 && (
         <details class="rule-more" data-part="history">
           <summary>{t('round_history')}</summary>
-          {notices.length > 0 && <NoticeList lines={notices} />}
-          {has_switch && <RoundSwitch item={item} round={round} />}
+          <NoticeList lines={notices} />
           {replaced.map((vote) => (
             <button
               key={vote.id}
@@ -63,6 +61,7 @@ export function History({ item, round }) {
           ))}
         </details>
       )}
+      {!describeRound(item).is_numbered && <RoundSwitch item={item} round={round} />}
     </>
   );
 }

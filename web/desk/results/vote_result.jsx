@@ -168,7 +168,7 @@ function ViewSwitches({ item, round, has_groups, ranked, tools }) {
   };
   return (
     <>
-      {describeRound(item, round).is_numbered && <RoundSwitch item={item} round={round} />}
+      {describeRound(item).is_numbered && <RoundSwitch item={item} round={round} />}
       {has_groups && <Segmented label={t('cut')} list={[cutBy('all', 'cut_all'), cutBy('groups', 'by_group')]} />}
       <div class="row">
         {tools.length > 0 ? (

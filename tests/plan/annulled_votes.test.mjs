@@ -1,0 +1,162 @@
+// The limits of the rule that a corrected slip changes only the history. pairs.test.mjs checks the rule itself.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { htmlText } from '../documents/html_text.mjs';
+import { wordText, workbookText } from '../documents/office_text.mjs';
+import { poll } from '../support/agenda.mjs';
+import { connect } from '../support/client.mjs';
+import { Page } from '../support/page.mjs';
+import { renderConsole, renderPhone, visibleText } from '../support/screens.mjs';
+import { openWorkshop } from './vote_log.mjs';
+
+const motion = (id, title, more) => poll(id, { title, role: 'motion', in_favour: 'a', ...more });
+const priorities = (id, names, more) =>
+  poll(id, {
+    ...{ title: 'What comes first?', role: 'priorities', method: 'dots', params: { dots: 3, seats: 1 } },
+    options: names.map((name) => ({ id: name, text: `Theme ${name}` })),
+    ...more,
+  });
+const times = (count, value) => Array(count).fill(value);
+const [YES, NO] = [{ choice: 'a' }, { choice: 'b' }];
+
+const plain = (text) => text.replace(/[\u200e\u200f\u2066-\u2069]/gu, '');
+const printed = async (day) => plain(htmlText(String(await day.file('report.html?layout=page'))));
+
+async function openPage(t, day, hello) {
+  const page = await Page.open(day.server, hello);
+  t.after(() => page.close());
+  return page;
+}
+const openConsole = (t, day) => openPage(t, day, { role: 'facilitator', key: day.server.keys.facilitator });
+
+test('an annulled round keeps its wording when the next round has another, apart from corrected spelling', async (t) => {
+  const [typo, wrong, right] = ['Rasie the fee to 500', 'Raise the fee to 500', 'Raise the fee to 50'],
+    day = await openWorkshop(t, [motion('fee', typo)], times(6, {}));
+  await day.vote('fee', [YES, ...times(5, NO)]);
+  await day.act('void', { item: 'fee', then: 'repeat', text: 'A wrong amount' });
+  for (const text of [wrong, right]) await day.act('amend', { item: 'fee', text });
+  await day.vote('fee', times(6, YES), 2);
+  await day.act('close', { item: 'fee' });
+
+  const questions = new Set((await day.csv()).map(({ question }) => question));
+  assert.deepEqual([...questions], [`${wrong} · Round 1 of 2 (annulled)`, `${right} · Round 2 of 2`]);
+  assert.match(await printed(day), /“Raise the fee to 500” \(annulled\): B \(5\), A \(1\)/);
+  assert.match(plain(htmlText(String(await day.file('report.html')))), /Round 1 of 2 · Raise the fee to 500/);
+  assert.match(String(await day.file('log.csv')), /,ballot,fee,Raise the fee to 500,1,/);
+});
+
+test('the official round keeps its wording only after an edit that changes the meaning', async (t) => {
+  const day = await openWorkshop(t, [motion('one', 'Buy a van'), motion('two', 'Sell the hall')], times(1, {}));
+  for (const item of ['one', 'two']) {
+    await day.vote(item, [YES]);
+    await day.act('close', { item });
+  }
+  await day.act('amend', { item: 'one', text: 'Buy one van' });
+  await day.act('amend', { item: 'two', text: 'Rent out the hall', changes_meaning: true });
+  assert.deepEqual([...new Set((await day.csv()).map(({ question }) => question))], ['Buy one van', 'Sell the hall']);
+});
+
+test('a replaced secret motion has no figures beside the result if they would give one ballot away', async (t) => {
+  const secret = { secrecy: 'secret', results: 'hidden' },
+    day = await openWorkshop(t, [motion('old', 'Fee of 500', secret)], times(7, {}));
+  await day.vote('old', [YES, ...times(5, NO)]);
+  await day.act('void', { item: 'old', then: 'replace', text: 'A typo', what: motion('new', 'Fee of 50', secret) });
+  await day.vote('new', [YES, YES, ...times(5, NO)]);
+  await day.act('close', { item: 'new' });
+  await (await openConsole(t, day)).reloadWhenCounted();
+  assert.match(await printed(day), /“Fee of 500” \(annulled\)$/m);
+});
+
+test('an annulled round has a number present only if somebody gave one', async (t) => {
+  const of_present = { params: { majority: '2/3', majority_of: 'present' } },
+    day = await openWorkshop(
+      t,
+      [motion('guessed', 'One', of_present), motion('counted', 'Two', of_present)],
+      times(4, {}),
+    );
+  await day.vote('guessed', times(3, YES));
+  await day.act('void', { item: 'guessed', text: 'The network failed' });
+  await day.vote('counted', times(3, YES));
+  await day.act('close', { item: 'counted', present: 9 });
+  await day.act('void', { item: 'counted', text: 'A mistake' });
+  assert.deepEqual(plain(await workbookText(await day.file('votes.xlsx'))).match(/of those present( \(\d+\))?\./g), [
+    'of those present.',
+    'of those present (9).',
+  ]);
+});
+
+test('a device that joins after the last close takes part once it asks a question, or another vote opens', async (t) => {
+  const day = await openWorkshop(t, [poll('first'), poll('second')], times(3, {})),
+    participants = async () => /Participants: (\d+)/.exec(plain(wordText(await day.file('minutes.docx'))))[1];
+  await day.act('questions', { mode: 'open' });
+  await day.vote('first', times(3, YES));
+  await day.act('close', { item: 'first' });
+  const visitor = await connect(day.server, {});
+  assert.equal(await participants(), '3');
+  await visitor.request({ type: 'ask', text: 'When is the next meeting?' });
+  assert.equal(await participants(), '4');
+  await connect(day.server, {});
+  await day.act('open', { item: 'second' });
+  assert.equal(await participants(), '5');
+});
+
+test('hands that were miscounted and annulled do not raise the attendance', async (t) => {
+  const day = await openWorkshop(t, [motion('fee', 'Fee')], times(3, {}));
+  await day.act('open', { item: 'fee' });
+  await day.act('hands', { item: 'fee', option: 'a', count: 300 });
+  await day.act('void', { item: 'fee', then: 'repeat', text: 'A miscount' });
+  await day.vote('fee', times(3, YES), 2);
+  await day.act('close', { item: 'fee' });
+  assert.match(plain(wordText(await day.file('minutes.docx'))), /Participants: 3 /);
+});
+
+for (const [name, more, change, draft, has_added] of [
+  ['the same question', {}, {}, '2', true],
+  ['another question', {}, { title: 'What comes last?' }, undefined, false],
+  ['a secret vote', { secrecy: 'secret' }, {}, undefined, true],
+])
+  test(`after ${name} is put again, the phone has ${draft ? 'its earlier points' : 'an empty ballot'}`, async (t) => {
+    const day = await openWorkshop(t, [priorities('old', ['lab', 'school'], more)], []),
+      phone = await openPage(t, day, { role: 'voter', compact: true }),
+      what = priorities('new', ['lab', 'school', 'water'], { ...more, ...change });
+    await day.act('open', { item: 'old' });
+    await phone.request({ type: 'cast', item: 'old', round: 1, ballot: { points: { school: 2 } } });
+    await day.act('void', { item: 'old', then: 'replace', text: 'A missing theme', what });
+    await day.act('open', { item: 'new' });
+
+    const body = await renderPhone(await phone.reload(), 'en', { ballots: phone.ballots }),
+      notice = visibleText(body.querySelector('[data-part="annulled-ballot"]'));
+    assert.match(notice, /annulled/);
+    assert.equal(notice.includes('Theme water'), has_added);
+    assert.equal(/[1-9]/.exec(visibleText(body.querySelector('[data-option="school"] [data-points]')))?.[0], draft);
+    assert.equal(visibleText(body).includes('comparing the results'), more.secrecy === 'secret');
+  });
+
+test('a replaced vote leaves the console’s agenda', async (t) => {
+  const day = await openWorkshop(t, [priorities('old', ['lab', 'school']), poll('lunch')], times(1, {}));
+  await day.vote('old', [{ points: { lab: 1 } }]);
+  await day.act('void', { item: 'old', then: 'replace', text: 'A slip', what: priorities('new', ['lab', 'water']) });
+  const body = await renderConsole((await openConsole(t, day)).state);
+  assert.deepEqual(
+    body.querySelectorAll('[data-pane="agenda"] [data-item]').map(({ dataset }) => dataset.item),
+    ['new', 'lunch'],
+  );
+});
+
+test('Clear my test is offered only for one or two ballots from at most two phones', async (t) => {
+  for (const [phones, ballots, hands, is_offered] of [
+    [1, 0, 0, false],
+    [1, 1, 0, true],
+    [2, 2, 0, true],
+    [3, 1, 0, false],
+    [1, 1, 1, false],
+  ]) {
+    const day = await openWorkshop(t, [poll('vote')], times(phones, {}));
+    await day.vote('vote', times(ballots, YES));
+    if (hands > 0) await day.act('hands', { item: 'vote', option: 'a', count: hands });
+    const body = await renderConsole(await (await openConsole(t, day)).reloadWhenCounted());
+    assert.equal(!!body.querySelector('[data-act="clear-test"]'), is_offered, String([phones, ballots, hands]));
+  }
+});
