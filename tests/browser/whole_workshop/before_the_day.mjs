@@ -30,8 +30,8 @@ async function testAndClear(workshop, desk) {
   await workshop.addParticipants(1);
   const tester = workshop.crowd.pop();
   await tester.send({ type: 'cast', item: trial.id, round: 1, ballot: { choice: trial.options[0].id } });
-  if (workshop.scenario.seed % 2 === 0 && !workshop.scenario.survey) await clearOwnTest(workshop, desk);
-  else await clearFromChecklist(workshop, desk);
+  const ways = workshop.scenario.survey ? [clearFromChecklist] : [clearOwnTest, clearFromChecklist];
+  await workshop.random.pick('how the test is cleared', ways)(workshop, desk);
   await tester.connection.closed;
   await workshop.remote.act('remove', { item: (await workshop.state()).items.at(-1).id });
   await workshop.connect(); // forgets what it heard of the test
