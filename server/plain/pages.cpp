@@ -207,7 +207,8 @@ page pages::paper(const json& vote, const fields& entered, const std::string& no
         hidden("serial", entered.contains("serial") ? field(entered, "serial") : serial_);
     if (secrecy == "secret") form += paragraph("card", said(vote, words::secrecy_secret));
     if (has_annulled_ballot(vote, you())) form += paragraph("kept", say_(words::repeat_annulled));
-    if (secrecy == "secret" && (at(vote, "round") > 1 || vote.contains("replaces"))) form += paragraph("card", say_(words::secrecy_repeated));
+    if (secrecy == "secret" && (at(vote, "round") > 1 || vote.contains("replaces")))
+        form += paragraph("card", say_(words::secrecy_repeated));
     if (secrecy == "named" && !asks_name(vote)) form += paragraph("card", say_(words::secrecy_card));
     if (asks_name(vote))
         form += paragraph("card", said(vote, words::secrecy_named)) +

@@ -117,10 +117,9 @@ inEachEngine('Vote again', (place) => {
 
     await desk.presses('amend');
     await desk.fills('[data-dialog="amend"] input:not([data-option])', right);
-    await desk.click('[data-act="amend-vote-again"]');
-    await desk.click('[data-act="again-options"]');
-    assert.equal(await desk.valueIn('[data-field="new-question"]'), right);
+    await desk.click('.button-act[data-act="amend-vote-again"]');
     await desk.fills('[data-field="why"]', 'A typing error');
+    assert.equal(await desk.valueIn('[data-field="new-question"]'), right);
     await desk.click('[data-dialog="round"] [data-act="round-sure"]');
     await desk.seesTextIn('[data-part="turnout"]', '0 of 3');
     await desk.seesStatus('open');

@@ -47,15 +47,23 @@ test('an annulled round keeps its wording when the next round has another, apart
   assert.match(String(await day.file('log.csv')), /,ballot,fee,Raise the fee to 500,1,/);
 });
 
-test('the official round keeps its wording only after an edit that changes the meaning', async (t) => {
-  const day = await openWorkshop(t, [motion('one', 'Buy a van'), motion('two', 'Sell the hall')], times(1, {}));
-  for (const item of ['one', 'two']) {
-    await day.vote(item, [YES]);
-    await day.act('close', { item });
+test('the official round keeps its wording if it is a motion, or if an edit changes the meaning', async (t) => {
+  const votes = [poll('one', { title: 'A van?' }), poll('two', { title: 'Sell?' }), motion('three', 'Pay 500')],
+    day = await openWorkshop(t, votes, times(1, {}));
+  for (const { id } of votes) {
+    await day.vote(id, [YES]);
+    await day.act('close', { item: id });
   }
-  await day.act('amend', { item: 'one', text: 'Buy one van' });
-  await day.act('amend', { item: 'two', text: 'Rent out the hall', changes_meaning: true });
-  assert.deepEqual([...new Set((await day.csv()).map(({ question }) => question))], ['Buy one van', 'Sell the hall']);
+  await day.act('amend', { item: 'one', text: 'Shall we buy a van?' });
+  await day.act('amend', { item: 'two', text: 'Rent out?', changes_meaning: true });
+  await day.act('amend', { item: 'three', text: 'Pay 50' });
+  const questions = new Set((await day.csv()).map(({ question }) => question));
+  assert.deepEqual([...questions], ['Shall we buy a van?', 'Sell?', 'Pay 500']);
+
+  await day.act('round', { item: 'three' });
+  await day.vote('three', [NO], 2);
+  await day.act('close', { item: 'three' });
+  assert.match(plain(wordText(await day.file('minutes.docx'))), /^Round 1 of 2: “Pay 500” · Approved/m);
 });
 
 test('a replaced secret motion has no figures beside the result if they would give one ballot away', async (t) => {
@@ -140,7 +148,7 @@ test('a replaced vote leaves the console’s agenda', async (t) => {
   await day.act('void', { item: 'old', then: 'replace', text: 'A slip', what: priorities('new', ['lab', 'water']) });
   const body = await renderConsole((await openConsole(t, day)).state);
   assert.deepEqual(
-    body.querySelectorAll('[data-pane="agenda"] [data-item]').map(({ dataset }) => dataset.item),
+    [...body.querySelectorAll('[data-pane="agenda"] [data-item]')].map(({ dataset }) => dataset.item),
     ['new', 'lunch'],
   );
 });

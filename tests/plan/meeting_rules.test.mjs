@@ -196,9 +196,10 @@ for (const [name, annulled, official, differs] of [
     assert.match(
       minutes,
       differs
-        ? /Round 1 was annulled \(reason: Sample reason; ballots: 8\)\. .*different outcome/
+        ? /with 8 ballots was annulled\. Reason: “Sample reason”\.\nThe annulled vote would have had a different outcome/
         : /was held more than once/,
     );
+    assert.equal(minutes.includes('different outcome'), differs);
     assert.doesNotMatch(minutes, /Another round had/);
   });
 

@@ -76,7 +76,7 @@ test('a vote with its runoff, an annulled predecessor and a side question is one
   assert.equal(page.match(/^\| \d.*Shop/gm).length, 1, 'only the vote that counts has a chart');
 });
 
-test('the page says that a vote is open, and states its notices and its other rounds', async (t) => {
+test('the page says that a vote is open, and states its notices and its history', async (t) => {
   const day = await open(t, [priorities()]);
   await day.vote('priorities', [{ points: { shop: 3 } }]);
   assert.match(await day.page(), /^Still open: results are not final$/m);
@@ -87,9 +87,9 @@ test('the page says that a vote is open, and states its notices and its other ro
   await day.hold('priorities', CLEAR, 2);
   await day.act('void', { item: 'priorities', option: 'school', text: 'Withdrawn' });
   const page = await day.page();
-  assert.match(page, /Round 2 of 2/);
+  assert.doesNotMatch(page, /Round/);
   assert.match(page, /^“School” was annulled: Withdrawn$/m);
-  assert.match(page, /^Round 1 was annulled \(reason: A test; ballots: 1\)/m);
+  assert.match(page, /^An earlier vote with 1 ballot was annulled\.$/m);
 });
 
 test('a workshop with no vote or with several gets the full report', async (t) => {

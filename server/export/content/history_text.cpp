@@ -178,6 +178,11 @@ bool has_figures_in_minutes(const minutes& told, const decision& round, const de
     return decides(round.plan) && content::is_formal_meeting(told) && content::may_give_figures(round, counted);
 }
 
+// The question of a round, if it is not that of the reported one.
+std::string other_wording(const voice& in, const decision& round, const decision& reported) {
+    return round.plan.title == reported.plan.title ? "" : quoted_name(in, in.text(round.plan.title));
+}
+
 std::vector<std::string> other_round_figures(const voice& in, const minutes& told, const decision& of) {
     std::vector<std::string> lines;
     for (const decision& other : told.decisions) {
@@ -185,8 +190,9 @@ std::vector<std::string> other_round_figures(const voice& in, const minutes& tol
         if (!has_figures_in_minutes(told, other, of)) continue;
         const std::string figures = of.plan.in_favour.empty() ? foremost(in, other, other.plan.options.size()) : "";
         lines.push_back(in(words::pair, round_text(in, other),
-            joined_nonempty(
-                {verdict_text(in, other), figures, content::facts_line(in, other, content::facts_for::round)}, " · ")));
+            joined_nonempty({other_wording(in, other, of), verdict_text(in, other), figures,
+                                content::facts_line(in, other, content::facts_for::round)},
+                " · ")));
     }
     return lines;
 }
@@ -224,11 +230,10 @@ std::vector<std::string> annulled_round_lines(const voice& in, const minutes& to
     for (const decision& round : told.decisions) {
         if (round.plan.id != of.plan.id || !round.is_void() || round.ballots == 0) continue;
         const bool has_figures = has_figures_in_minutes(told, round, successor_of(told, of));
-        const std::string facts =
-            joined_nonempty({round.plan.title == of.plan.title ? "" : quoted_name(in, in.text(round.plan.title)),
-                                has_figures ? foremost(in, round, round.plan.options.size()) : "",
-                                content::facts_line(in, round, content::facts_for::round)},
-                " · ");
+        const std::string facts = joined_nonempty(
+            {other_wording(in, round, of), has_figures ? foremost(in, round, round.plan.options.size()) : "",
+                content::facts_line(in, round, content::facts_for::round)},
+            " · ");
         const std::string name = in(words::void_mark, round_text(in, round));
         lines.push_back((round.rounds == 1 ? facts : in(words::pair, name, facts)) + ".");
     }

@@ -209,8 +209,8 @@ void add_earlier_motions(const workshop& state, minutes& told) {
 void add_annulled_outcomes_to_plan(minutes& told) {
     for (plan_notices& vote : told.strategy.plan.notices)
         if (const decision* held = told.of(vote.item))
-            std::ranges::copy_if(held->notices, std::back_inserter(vote.notices),
-                [](const notice& one) { return one.message == notice_kinds::annulled_result.message; });
+            std::ranges::copy_if(
+                held->notices, std::back_inserter(vote.notices), notice_kinds::is_about_annulled_outcome);
 }
 
 // A working group's theme may have been hidden since the event.

@@ -111,7 +111,7 @@ std::vector<std::string> plan_note_texts(const voice& in, const strategy_plan& p
         if (const std::string line = history_line_text(in, vote.history_line); !line.empty())
             texts.push_back(is_evident ? line : named(line));
         for (const notice& one : vote.notices) {
-            const bool is_about_annulled_vote = one.message == notice_kinds::annulled_result.message;
+            const bool is_about_annulled_vote = notice_kinds::is_about_annulled_outcome(one);
             if (!is_printed_with_history_line(one) || (wanted != plan_notes::all && !is_about_annulled_vote)) continue;
             texts.push_back(is_evident && is_about_annulled_vote ? notice_text(in, one) : named(notice_text(in, one)));
         }

@@ -136,8 +136,9 @@ strategy_part vote_history_part(const voice& in, const minutes& told, const std:
             for (std::string& text : content::notice_texts(in, notices, notice_prominence::details))
                 if (std::ranges::count(sentences, text) == 0) sentences.push_back(std::move(text));
         }
-        const std::string name =
-            in(words::history_vote, in.number(vote->listed_number), quoted_name(in, in.text(vote->plan.title)));
+        std::string title = quoted_name(in, in.text(vote->plan.title));
+        if (vote->is_replaced) title = in(words::void_mark, title);
+        const std::string name = in(words::history_vote, in.number(vote->listed_number), title);
         if (!sentences.empty()) part.points.push_back(in(words::pair, name, joined(sentences, " ")));
     }
     return part;

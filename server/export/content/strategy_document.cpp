@@ -136,6 +136,8 @@ strategy_part result_part(
     const voice& in, const minutes& told, const decision& of, std::string title, std::vector<std::string> lead) {
     strategy_part part{std::move(title), std::move(lead), {}, {}};
     part.paragraphs.push_back(headline_text(in, of));
+    const bool is_motion = purpose_of(of.plan) == vote_purpose::motion;
+    if (is_motion) part.paragraphs.push_back(motion_counts(in, of));
     part.paragraphs.push_back(content::history_line_text(in, of.history_line));
     for (content::result_note& note : content::result_notes(in, of)) part.paragraphs.push_back(std::move(note.text));
     std::ranges::move(chart_remarks(in, of), std::back_inserter(part.paragraphs));
@@ -148,9 +150,7 @@ strategy_part result_part(
         part.board = reasons_board(in, of);
     } else if (of.plan.as_cards)
         part.points = responses;
-    else if (purpose_of(of.plan) == vote_purpose::motion)
-        part.paragraphs.push_back(motion_counts(in, of));
-    else
+    else if (!is_motion)
         part.charts = result_charts(in, of, document_accent(told.plan.look.accent), rows);
     if (of.role == item_role::projects && !told.plan.review_of.code.empty())
         part.paragraphs.push_back(motion_counts(in, of));

@@ -46,6 +46,7 @@ inline constexpr kind
     candidate_people    {"candidate-people",    "notice_option_people",       documents, beside},
     other_result        {"other-result",        "notice_other_result",        documents, beside},
     annulled_result     {"other-result",        "notice_annulled_result",     documents, beside},
+    annulled_outcome    {"other-result",        "notice_annulled_outcome",    documents, beside},
     tie_by_order        {"tie-by-order",        "notice_tie_by_order",        documents, beside},
     places_added        {"places-added",        "notice_places_added",        documents, beside},
     budget_decides      {"budget-decides",      "notice_budget_decides",      documents, beside},
@@ -59,5 +60,10 @@ inline constexpr kind
     earlier_votes       {"history",             "notice_earlier_votes",       room,      beside},
     earlier_reason      {"history",             "notice_earlier_reason",      room,      beside};
 // clang-format on
+
+// The second has no reason, because the history line of its vote gives it.
+inline bool is_about_annulled_outcome(const notice& one) {
+    return one.message == annulled_result.message || one.message == annulled_outcome.message;
+}
 
 }  // namespace sawt::notice_kinds

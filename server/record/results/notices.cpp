@@ -46,11 +46,10 @@ bool changes_translation(const amendment& edit, std::string_view first_language)
     const auto& old = edit.before.by_language;
     return edit.after.by_language.size() > 1 &&
         std::any_of(edit.after.by_language.begin(), edit.after.by_language.end(), [&](const auto& one) {
-            return one.first != first_language &&
-                std::none_of(old.begin(), old.end(), [&](const auto& before) {
-                    return before.second == one.second ||
-                        (before.first == one.first && differs_only_in_spelling(before.second, one.second));
-                });
+            return one.first != first_language && std::none_of(old.begin(), old.end(), [&](const auto& before) {
+                return before.second == one.second ||
+                    (before.first == one.first && differs_only_in_spelling(before.second, one.second));
+            });
         });
 }
 
@@ -257,7 +256,7 @@ private:
             const verdict outcome = count_of(*vote, *other).decided;
             const bool is_unknown = outcome.is == verdict::kind::no_quorum || outcome.is == verdict::kind::withheld;
             if (!is_unknown && !adopt_the_same(vote_, decided, vote->plan, outcome))
-                add(kinds::annulled_result,
+                add(is_formal_vote(vote_, round_) ? kinds::annulled_outcome : kinds::annulled_result,
                     {{"a", std::uint64_t{other->number}}, {"why", other->annulled}, {"n", other->ballots_told()}});
         }
     }

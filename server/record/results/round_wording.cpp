@@ -41,9 +41,9 @@ std::vector<replaced_wording> replaced_wordings(const amendment& edit, const std
 item vote_as_worded_in(const workshop& state, const item_state& vote, const vote_round& round) {
     item worded = vote.plan;
     if (round.status != item_status::closed || !round.has_ballots()) return worded;
-    const bool is_official = &round == vote.standing();
+    const bool follows_edits = &round == vote.standing() && vote.plan.in_favour.empty();
     for (auto edit = vote.amended.rbegin(); edit != vote.amended.rend() && edit->entry > round.closed; ++edit) {
-        if (!edit->changes_meaning && (is_official || !is_rewording(*edit, state.plan().languages.front()))) continue;
+        if (!edit->changes_meaning && (follows_edits || !is_rewording(*edit, state.plan().languages.front()))) continue;
         const local_text before =
             edit->is_before_hidden ? local_text{{{"", std::string(hidden_text_mark)}}} : edit->before;
         if (edit->option.empty()) worded.title = before;

@@ -17,7 +17,8 @@ struct replaced_wording {
 std::vector<replaced_wording> replaced_wordings(const amendment& edit, const std::string& first_language);
 
 // The vote with its title and options as they were when the round closed. Later corrections of spelling and of
-// translations apply. So does any edit of the official round that the facilitator did not call a change of meaning.
+// translations apply. Unless the vote is a motion, so does any edit of the official round that the facilitator did
+// not call a change of meaning.
 item vote_as_worded_in(const workshop& state, const item_state& vote, const vote_round& round);
 
 }  // namespace sawt

@@ -28,6 +28,9 @@ const CONSOLE_HISTORY = '[data-part="history"], [role="group"]:has(> [data-act="
 export const ANNULLED_BALLOT = '[data-part="annulled-ballot"]';
 const RECEIPTS = '[data-action="receipts"]';
 
+/** Repeating a secret vote can reveal a newcomer's choice, and every ballot says so. */
+const SECRET_REPEATED = '[data-part="secret-repeated"]';
+
 /** Check codes and receipts. */
 const CODE = /[0-9A-Z]{4}-[0-9A-Z]{4}/g;
 
@@ -213,8 +216,11 @@ export function comparableTexts(meeting, { screens, documents }, lang) {
       is_closed = moment === 'closed';
     texts.set(name('projector'), markupText(projector, WARNINGS, HISTORY_LINE));
     texts.set(name('console'), markupText(console, WARNINGS, HISTORY_LINE, CONSOLE_HISTORY).replace(console_round, ''));
-    texts.set(name('voter’s phone'), markupText(voter, WARNINGS, HISTORY_LINE));
-    texts.set(name('newcomer’s phone'), markupText(newcomer, WARNINGS, ...(is_closed ? [HISTORY_LINE] : [])));
+    texts.set(name('voter’s phone'), markupText(voter, WARNINGS, SECRET_REPEATED, HISTORY_LINE));
+    texts.set(
+      name('newcomer’s phone'),
+      markupText(newcomer, WARNINGS, SECRET_REPEATED, ...(is_closed ? [HISTORY_LINE] : [])),
+    );
     if (is_closed)
       texts.set(name('tester’s phone'), markupText(tester, WARNINGS, HISTORY_LINE, ANNULLED_BALLOT, RECEIPTS));
   }

@@ -126,12 +126,13 @@ function AmendForm({ item }) {
       title={t('amend_title')}
       footer={<ErrorText>{error}</ErrorText>}
       actions={[
+        { act: 'save', label: t('save'), tone: offers_vote_again ? 'plain' : 'act', run: save },
         offers_vote_again && {
           act: 'amend-vote-again',
           label: `${t('act_vote_again')}…`,
+          tone: 'act',
           run: () => voteAgainWith(desk, item, /** @type {Item} */ (withTexts(opened, tidied))),
         },
-        { act: 'save', label: t('save'), tone: 'act', run: save },
       ]}
     >
       <p class="soft">{t(hasBallots(desk.state, item) ? 'amend_locked' : 'amend_free')}</p>

@@ -37,7 +37,7 @@ import {
 
 /** @typedef {import('./vote_again.js').Choice} Choice */
 
-/** @typedef {{title: T, list: string}} Edit the question and the options as they are typed */
+/** @typedef {{title: T, list: string, choice?: Choice}} Edit the question and the options as they are typed; `choice` is one that was made elsewhere */
 
 /** The edits of dialogs that were closed with Escape or the close button, by `keyOf`. @type {Map<string, Edit>} */
 const unfinished = new Map();
@@ -53,7 +53,7 @@ function editOf({ i18n }, { title, options = [] }) {
 
 /** Opens the dialog with wording that was typed elsewhere. @param {Desk} desk @param {Item} item @param {Pick<Item, 'title' | 'options'>} reworded */
 export function voteAgainWith(desk, item, reworded) {
-  unfinished.set(keyOf(item), editOf(desk, reworded));
+  unfinished.set(keyOf(item), { ...editOf(desk, reworded), choice: 'options' });
   setTimeout(desk.dialogs.round, 0, item);
 }
 
@@ -85,10 +85,10 @@ export function VoteAgainDialog({ item }) {
     textOf = (/** @type {T} */ text) => i18n.pick(text).text;
   const [choices] = useState(() => voteAgainChoices(state, item)),
     annuls = hasBallots(state, state.items[item.id] ?? item),
-    // No choice that annuls a result is selected for the facilitator.
-    [choice, setChoice] = useState(choices.find((one) => one === 'round' || !annuls)),
-    old = (item.options ?? []).map((option) => entryOf(option, textOf)),
     key = keyOf(item),
+    // No choice that annuls a result is selected for the facilitator, unless they came to put new wording to the room.
+    [choice, setChoice] = useState(unfinished.get(key)?.choice ?? choices.find((one) => one === 'round' || !annuls)),
+    old = (item.options ?? []).map((option) => entryOf(option, textOf)),
     [edit, setEdit] = useState(unfinished.get(key) ?? editOf(desk, item)),
     [reason, setReason] = useState('');
   const has_list = hasEditableList(item),

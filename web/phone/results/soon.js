@@ -2,6 +2,7 @@
 
 import { el, keyed, setShown, setText } from '../../shared/dom.js';
 import { isNumberQuestion } from '../../shared/histogram.js';
+import { historyLine } from '../../shared/notices.js';
 import { annulledBallotOf } from '../annulled_ballot.js';
 import { createMeta } from '../meta.js';
 import { seedOf, shownOptions } from '../order.js';
@@ -22,7 +23,7 @@ export function createSoonView({ i18n, session }) {
       const others_vote = item.status === 'open';
       meta.update(item, round, i18n.t(others_vote ? 'open' : 'soon'), others_vote);
       question.update(item);
-      setText(annulled, i18n.t('repeat_annulled'));
+      setText(annulled, historyLine(i18n, item, round));
       setShown(annulled, !others_vote && !!annulledBallotOf(session.voting.receipts(), item, round));
       keyed(
         list,

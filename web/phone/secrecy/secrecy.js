@@ -27,7 +27,7 @@ export function createSecrecy(context, given) {
   /** Null unless the field is in use. @returns {string|null} */
   const typed = () => context.session.storage.get(TYPED_NAME);
   const line = el('p', { class: 'secrecy-line small' }),
-    repeated = el('p', { class: 'secrecy-line small' });
+    repeated = el('p', { class: 'secrecy-line small', 'data-part': 'secret-repeated' });
   const label = el('label', { for: 'voter-name', class: 'small' }),
     problem = el('p', { class: 'problem', id: 'name-problem', role: 'alert' });
   const input = el('input', {
