@@ -57,6 +57,7 @@ json round_view(const visible_round& round) {
 }
 
 void add_history(const visible_round& round, json& view) {
+    if (const auto question = round.earlier_question()) view["question"] = to_json(*question);
     for (const notice& sentence : round.history_line()) view["history"].push_back(to_json(sentence).at("message"));
     for (const disclosure::earlier_round& one : round.earlier())
         view["earlier"].push_back({{"item", one.item}, {"round", one.round}, {"same_question", one.has_same_question},

@@ -1,6 +1,7 @@
 #include "server/disclosure/visible_round.hpp"
 
 #include "server/disclosure/rules.hpp"
+#include "server/record/results/round_wording.hpp"
 #include "server/record/plan/released_commands.hpp"
 #include "server/record/state/idea_sorting.hpp"
 
@@ -87,6 +88,12 @@ std::optional<closing_advice> visible_round::closing() const {
 
 std::vector<notice> visible_round::notices() const {
     return notices_of(*state_, *item_, *round_, is_staff(who_) ? notice_audience::staff : notice_audience::room);
+}
+
+std::optional<local_text> visible_round::earlier_question() const {
+    if (!is_staff(who_) || item_->amended.empty()) return std::nullopt;
+    local_text asked = vote_as_worded_in(*state_, *item_, *round_).title;
+    return asked == item_->plan.title ? std::nullopt : std::optional(std::move(asked));
 }
 
 std::map<std::string, std::uint64_t> visible_round::projects_voted_on() const {

@@ -75,6 +75,9 @@ public:
     round_attendance attendance() const { return attendance_in(*state_, *item_, *round_); }
     std::optional<closing_advice> closing() const;  // for the staff, until the round closes
     std::vector<notice> notices() const;
+
+    // The question that its voters saw, if the vote has another now. Only the staff get earlier wordings.
+    std::optional<local_text> earlier_question() const;
     std::vector<earlier_round> earlier() const { return earlier_rounds(*state_, *item_, *round_); }
     std::vector<notice> history_line() const { return history_line_of(*state_, *item_, *round_); }
 

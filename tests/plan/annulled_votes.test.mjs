@@ -32,9 +32,12 @@ async function openPage(t, day, hello) {
 const openConsole = (t, day) => openPage(t, day, { role: 'facilitator', key: day.server.keys.facilitator });
 
 test('an annulled round keeps its wording when the next round has another, apart from corrected spelling', async (t) => {
-  const [typo, wrong, right] = ['Rasie the fee to 500', 'Raise the fee to 500', 'Raise the fee to 50'],
+  const [typo, wrong, right] = ['Rasie', 'Raise', 'Raise'].map(
+      (verb, at) => `${verb} the annual fee to ${at < 2 ? 5000 : 50}`,
+    ),
     day = await openWorkshop(t, [motion('fee', typo)], times(6, {}));
   await day.vote('fee', [YES, ...times(5, NO)]);
+  for (const command of ['close', 'reveal']) await day.act(command, { item: 'fee' });
   await day.act('void', { item: 'fee', then: 'repeat', text: 'A wrong amount' });
   for (const text of [wrong, right]) await day.act('amend', { item: 'fee', text });
   await day.vote('fee', times(6, YES), 2);
@@ -42,9 +45,14 @@ test('an annulled round keeps its wording when the next round has another, apart
 
   const questions = new Set((await day.csv()).map(({ question }) => question));
   assert.deepEqual([...questions], [`${wrong} · Round 1 of 2 (annulled)`, `${right} · Round 2 of 2`]);
-  assert.match(await printed(day), /“Raise the fee to 500” \(annulled\): B \(5\), A \(1\)/);
-  assert.match(plain(htmlText(String(await day.file('report.html')))), /Round 1 of 2 · Raise the fee to 500/);
-  assert.match(String(await day.file('log.csv')), /,ballot,fee,Raise the fee to 500,1,/);
+  assert.match(await printed(day), /5000” \(annulled\): A \(1\) · B \(5\)\nThe annulled vote, on the earlier wording,/);
+  assert.deepEqual(
+    (await day.sheets()).map(({ sheet }) => sheet),
+    ['1.1 Raise the annual fee to …', `1.2 ${right}`],
+  );
+  assert.match(plain(htmlText(String(await day.file('report.html')))), /Round 1 of 2 · Raise the annual fee to 5000/);
+  assert.match(plain(wordText(await day.file('minutes.docx'))), /Until then, the motion had been rejected/);
+  assert.match(String(await day.file('log.csv')), /,ballot,fee,Raise the annual fee to 5000,1,/);
 });
 
 test('the official round keeps its wording if it is a motion, or if an edit changes the meaning', async (t) => {
@@ -59,6 +67,9 @@ test('the official round keeps its wording if it is a motion, or if an edit chan
   await day.act('amend', { item: 'three', text: 'Pay 50' });
   const questions = new Set((await day.csv()).map(({ question }) => question));
   assert.deepEqual([...questions], ['Shall we buy a van?', 'Sell?', 'Pay 500']);
+
+  const body = await renderConsole((await openConsole(t, day)).state, 'en', { mode: 'results' });
+  assert.equal(visibleText(body.querySelector('.results-main .question')), 'Pay 500');
 
   await day.act('round', { item: 'three' });
   await day.vote('three', [NO], 2);

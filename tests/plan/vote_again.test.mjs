@@ -55,7 +55,7 @@ test('a replacement gives the objectives and feeds later steps, and every docume
     ['new'],
     'phones list only the vote that counts',
   );
-  const notice = /An earlier vote on this question was annulled \(reason: A ninth priority; ballots: 6\)/;
+  const notice = /An earlier vote was annulled \(reason: A ninth priority; ballots: 6\)/;
   for (const name of ['strategy.docx', 'minutes.docx']) {
     const text = plain(wordText(await day.file(name)));
     assert.match(text, /An earlier vote with 6 ballots was annulled/, name);

@@ -38,7 +38,7 @@ export const NOT_DISPLAYED = {
   record: names(
     'seen reopened edited hands piles voted_on flip_chart opened limits official totals public',
     // For screens. The results page prints the notices that the history line sums up.
-    'numbered history earlier',
+    'numbered history earlier question',
   ),
   // The message's envelope, progress while a vote is open, and the round that the projector compares.
   tally: names('type item entry whole since needs compare'),

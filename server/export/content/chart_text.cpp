@@ -1,5 +1,6 @@
 #include "server/export/content/chart_text.hpp"
 
+#include "server/export/content/annulled.hpp"
 #include "server/export/accent.hpp"
 #include "server/export/content/sheet_text.hpp"
 #include "server/export/html.hpp"
@@ -135,6 +136,15 @@ std::string class_colour(std::size_t index, std::size_t classes, const std::stri
     if (2 * index + 1 == classes) return std::string(neutral);
     const double lean = 2.0 * static_cast<double>(index) / static_cast<double>(classes - 1) - 1;
     return blended(neutral, lean > 0 ? accent : opposing_colour(accent), 0.2 + 0.8 * std::abs(lean));
+}
+
+std::string option_figures(const voice& in, const decision& of) {
+    std::vector<std::string> figures;
+    figures.reserve(of.chart.rows.size());
+    for (const chart_row& row : of.chart.rows)
+        figures.push_back(
+            marked(in, of, row.id, isolated(label_of(in, of, row.id))) + " (" + cell_text(in, of, row.value) + ")");
+    return joined(figures, " · ");
 }
 
 }  // namespace sawt::exporting

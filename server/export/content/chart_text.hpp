@@ -39,4 +39,7 @@ std::string role_colour(row_role role, const std::string& accent);
 // Of a class of ratings, from the opposing colour for the lowest through grey to the accent for the highest.
 std::string class_colour(std::size_t index, std::size_t classes, const std::string& accent);
 
+// The rows of a short chart in its order: "Yes (4) · No (20)".
+std::string option_figures(const voice& in, const decision& of);
+
 }  // namespace sawt::exporting

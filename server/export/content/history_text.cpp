@@ -98,8 +98,9 @@ std::string earlier_outcome_text(const voice& in, const decision& of, const resu
     if (!before.decided || before.decided->is == verdict::kind::annulled) return {};
     const bool replaces_count = event.is == event_kind::reopened || event.is == event_kind::new_round ||
         (event.is == event_kind::annulled && event.options.empty());
-    return replaces_count && !before.was_shown ? std::string(in(words::history_unannounced))
-                                               : outcome_sentences(in, of, *before.decided, earlier_outcome);
+    if (replaces_count && !before.was_shown) return std::string(in(words::history_unannounced));
+    if (before.decided->is == verdict::kind::rejected) return std::string(in(words::history_was_rejected));
+    return outcome_sentences(in, of, *before.decided, earlier_outcome);
 }
 
 history_line event_line(const voice& in, const decision& of, const result_event& event, bool states_check) {

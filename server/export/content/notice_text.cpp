@@ -1,5 +1,6 @@
 #include "server/export/content/notice_text.hpp"
 
+#include "server/export/content/chart_text.hpp"
 #include "server/export/content/sheet_text.hpp"
 #include "server/export/html.hpp"
 #include "server/export/words.hpp"
@@ -8,7 +9,6 @@
 #include <boost/algorithm/string/replace.hpp>
 
 #include <algorithm>
-#include <iterator>
 
 namespace sawt::exporting::content {
 
@@ -72,18 +72,16 @@ std::vector<result_note> earlier_motion_notes(const voice& in, const decision& o
     std::vector<result_note> notes;
     for (const decision& earlier : of.earlier_motions) {
         std::string text = in(words::void_mark, quoted_name(in, in.text(earlier.plan.title)));
-        if (may_give_figures(earlier, of))
-            text = in(words::pair, text, foremost(in, earlier, earlier.plan.options.size()));
+        if (may_give_figures(earlier, of)) text = in(words::pair, text, option_figures(in, earlier));
         notes.push_back({"earlier-motion", std::move(text)});
     }
     return notes;
 }
 
 std::vector<result_note> result_notes(const voice& in, const decision& of) {
-    std::vector<result_note> notes;
+    std::vector<result_note> notes = earlier_motion_notes(in, of);
     for (const notice& one : of.notices)
         if (is_printed_with_history_line(one)) notes.push_back({one.kind, notice_text(in, one)});
-    std::ranges::move(earlier_motion_notes(in, of), std::back_inserter(notes));
     return notes;
 }
 
@@ -98,6 +96,7 @@ std::vector<std::string> beside_result_in_full(const voice& in, const decision& 
     std::vector<std::string> texts = notice_texts(in, of.notices, notice_prominence::beside);
     if (std::string conditions = conditions_text(in, of); !conditions.empty())
         texts.insert(texts.begin(), std::move(conditions));
+    for (result_note& note : earlier_motion_notes(in, of)) texts.push_back(std::move(note.text));
     return texts;
 }
 

@@ -124,12 +124,7 @@ document_parts analysis_chapter(const voice& in, const minutes& told) {
 
 // Two numbers need no chart.
 std::string motion_counts(const voice& in, const decision& of) {
-    std::vector<std::string> counts;
-    counts.reserve(of.chart.rows.size());
-    for (const chart_row& row : of.chart.rows)
-        counts.push_back(
-            marked(in, of, row.id, isolated(label_of(in, of, row.id))) + " (" + cell_text(in, of, row.value) + ")");
-    return in(words::pair, unit_text(in, of.chart), joined(counts, " · "));
+    return in(words::pair, unit_text(in, of.chart), option_figures(in, of));
 }
 
 strategy_part result_part(

@@ -47,6 +47,7 @@ inline constexpr kind
     other_result        {"other-result",        "notice_other_result",        documents, beside},
     annulled_result     {"other-result",        "notice_annulled_result",     documents, beside},
     annulled_outcome    {"other-result",        "notice_annulled_outcome",    documents, beside},
+    reworded_outcome    {"other-result",        "notice_reworded_outcome",    documents, beside},
     tie_by_order        {"tie-by-order",        "notice_tie_by_order",        documents, beside},
     places_added        {"places-added",        "notice_places_added",        documents, beside},
     budget_decides      {"budget-decides",      "notice_budget_decides",      documents, beside},
@@ -61,9 +62,10 @@ inline constexpr kind
     earlier_reason      {"history",             "notice_earlier_reason",      room,      beside};
 // clang-format on
 
-// The second has no reason, because the history line of its vote gives it.
+// Only the first has the reason. The others are for votes whose history line gives it.
 inline bool is_about_annulled_outcome(const notice& one) {
-    return one.message == annulled_result.message || one.message == annulled_outcome.message;
+    return one.message == annulled_result.message || one.message == annulled_outcome.message ||
+        one.message == reworded_outcome.message;
 }
 
 }  // namespace sawt::notice_kinds

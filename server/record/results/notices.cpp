@@ -249,6 +249,13 @@ private:
         add(kinds::motion_people, {{"a", people[in_favour].second}, {"b", people[1 - in_favour].second}});
     }
 
+    const kinds::kind& kind_of_outcome(const item_state& vote, const vote_round& annulled) const {
+        if (!is_formal_vote(vote_, round_)) return kinds::annulled_result;
+        const bool is_reworded =
+            vote_as_worded_in(state_, vote, annulled).title != vote_as_worded_in(state_, it_, round_).title;
+        return is_reworded ? kinds::reworded_outcome : kinds::annulled_outcome;
+    }
+
     // A round with fewer than half as many ballots says little about the room.
     void add_discarded_outcomes(const verdict& decided) {
         for (const auto& [vote, other] : discarded_rounds(state_, it_, round_)) {
@@ -256,7 +263,7 @@ private:
             const verdict outcome = count_of(*vote, *other).decided;
             const bool is_unknown = outcome.is == verdict::kind::no_quorum || outcome.is == verdict::kind::withheld;
             if (!is_unknown && !adopt_the_same(vote_, decided, vote->plan, outcome))
-                add(is_formal_vote(vote_, round_) ? kinds::annulled_outcome : kinds::annulled_result,
+                add(kind_of_outcome(*vote, *other),
                     {{"a", std::uint64_t{other->number}}, {"why", other->annulled}, {"n", other->ballots_told()}});
         }
     }

@@ -13,6 +13,7 @@ import { Chip, Note, UserText } from '../components/text.jsx';
 import { displayOf } from '../editor/result_display.js';
 import { waitsWords } from '../ideas/carry.js';
 import { rareWeights } from '../state/rare_weights.js';
+import { roundOf } from '../state/ui.js';
 import { verbOf } from '../state/verbs.js';
 import { warningFor } from '../state/warnings.js';
 import { isSurvey } from '../survey/survey.js';
@@ -20,7 +21,7 @@ import { isSurvey } from '../survey/survey.js';
 /** @param {{item: Item, round: number}} props */
 export function ItemHeading({ item, round }) {
   const { t, i18n, state, clock } = useDesk();
-  const title = <UserText as="h2" class="question" text={item.title} />;
+  const title = <UserText as="h2" class="question" text={roundOf(item, round)?.question ?? item.title} />;
   if (item.kind !== 'vote') return <div class="now-head stack gap-1">{title}</div>;
   const { status, is_public: is_seen, is_numbered } = describeRound(item, round),
     left = item.ends !== undefined && !isSurvey(state) ? item.ends - clock() : null,
