@@ -1,12 +1,13 @@
-// Pages in a browser that cannot run them, and the assistant's page without what the oldest phones lack.
+// Pages in a browser that cannot run them, and pages without what the oldest phones lack.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { agendaOf, poll } from '../support/agenda.mjs';
 import { assistantKey } from '../support/assistant.mjs';
-import { Desk } from './room/people.mjs';
-import { facilitator, inEachEngine, server } from './room/suite.mjs';
+import { Desk, Phone } from './room/people.mjs';
+import { settle } from './room/settle.mjs';
+import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
 const pathsOf = ({ code }) => [
   `/desk/${code}?view=assistant`,
@@ -63,6 +64,49 @@ inEachEngine(
           path,
         );
       }
+    });
+
+    test("a phone without color-mix() draws a rating's bars in the same shades", async (t) => {
+      const rating = { ...poll('rate'), method: 'score', params: { min: 1, max: 5 } },
+        running = await server(t, agendaOf([rating])),
+        desk = await facilitator(t, running);
+      await desk.act('open', { item: 'rate' });
+      for (const [at, voter] of (await voters(t, running, Array(5).fill(null))).entries()) {
+        voter.cast('rate', { scores: { [rating.options[0].id]: at + 1 } });
+        await voter.settled();
+      }
+      for (const command of ['close', 'reveal']) await desk.act(command, { item: 'rate' });
+
+      /** The colours in a corner of each part, where its number is not. */
+      async function shadesWith(function_name) {
+        const phone = new Phone(await (await place.context(t)).page());
+        await phone.page.raw.route(/\/m\/results/, async (route) => {
+          const script = await running.get(new URL(route.request().url()).pathname);
+          await route.fulfill({ contentType: 'text/javascript', body: script.replaceAll('color-mix', function_name) });
+        });
+        await phone.page.open(running.address('phone'));
+        await phone.sees('the bars are drawn', () => document.querySelectorAll('.bar-part').length >= 5);
+        await settle(phone.page);
+        return phone.page.eval(
+          async (bytes) => {
+            const image = await createImageBitmap(new Blob([new Uint8Array(bytes)])),
+              canvas = new OffscreenCanvas(innerWidth, innerHeight).getContext('2d');
+            canvas.drawImage(image, 0, 0, innerWidth, innerHeight);
+            return [...document.querySelectorAll('.bar-part')].flatMap((part) => {
+              const { x, y } = part.getBoundingClientRect();
+              return [...canvas.getImageData(x + 4, y + 4, 1, 1).data];
+            });
+          },
+          [...(await phone.page.screenshot())],
+        );
+      }
+      const usual = await shadesWith('color-mix'),
+        old = await shadesWith('unknown-mix');
+      assert.ok(new Set(usual).size > 5, 'the parts differ in colour');
+      assert.ok(
+        usual.every((value, at) => Math.abs(value - old[at]) <= 2),
+        `${usual} against ${old}`,
+      );
     });
 
     test('the assistant opens and closes a dialog without showModal', async (t) => {
