@@ -300,6 +300,25 @@ inEachEngine(
       await phone.sees('the bars are drawn', () => !!document.querySelector('.bar[data-lead]'));
     }
 
+    test('in Arabic with a Latin first word runs from right to left, on the ballot and in the result', async (t) => {
+      const { running, desk } = await openVote(t, 'choice', { first_option: 'ISO للمصانع قبل HACCP' }),
+        phone = await phoneAt(place, t, running, { lang: 'ar' });
+      const startsAtRight = (row) =>
+        phone.page.eval((wanted) => {
+          const text = document.querySelector(`${wanted}[data-option="lab"] bdi`).firstChild;
+          const [first, last] = ['ISO', 'HACCP'].map((word) => {
+            const range = document.createRange();
+            range.setStart(text, text.data.indexOf(word));
+            range.setEnd(text, text.data.indexOf(word) + word.length);
+            return range.getBoundingClientRect().left;
+          });
+          return first > last;
+        }, row);
+      assert.ok(await startsAtRight('.option'));
+      await showResult(t, running, desk, phone);
+      assert.ok(await startsAtRight('.bar'));
+    });
+
     test('with a very long word leaves the numbers of a result on the screen', async (t) => {
       const { running, desk } = await openVote(t, 'choice', { first_option: 'Wastewater'.repeat(12) }),
         phone = await phoneAt(place, t, running);

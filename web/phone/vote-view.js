@@ -5,6 +5,7 @@ import { showsEachBallot } from '../shared/batches.js';
 import { el, setAttr, setClass, setShown, setText, setVar } from '../shared/dom.js';
 import { turnoutText } from '../shared/turnout_text.js';
 import { tallyOf } from '../shared/store.js';
+import { isolated } from '../shared/text_direction.js';
 import { annulledBallotOf } from './annulled_ballot.js';
 import { createBallotView } from './ballot-view.js';
 import { buttonElement } from './dock.js';
@@ -100,9 +101,7 @@ export function createVoteView(context, voting, item, ballot = createBallotView(
 
   /** @param {Item} vote @param {import('../shared/wire.js').EarlierRound} earlier the round that has the voter's ballot */
   function annulledText({ options = [] }, { same_question, added }) {
-    const names = options
-        .filter(({ id }) => added.includes(id))
-        .map(({ text }) => `\u2068${i18n.pick(text).text}\u2069`),
+    const names = options.filter(({ id }) => added.includes(id)).map(({ text }) => isolated(i18n.pick(text).text)),
       is_listed = same_question && names.length > 0 && names.length < options.length;
     return `${i18n.t('repeat_annulled')} ${is_listed ? i18n.t('repeat_added', { options: names.join(' · ') }) : ''}`;
   }

@@ -5,6 +5,7 @@ import { chartOf, markOf } from './chart_model.js';
 import { unitOf } from './unit.js';
 import { withCurrency } from './money.js';
 import { decimal, shares, toNumber, written } from './numbers.js';
+import { plainWords } from './text_direction.js';
 
 /** @typedef {import('./i18n.js').I18n} I18n */
 /** @typedef {import('./wire.js').Item} Item */
@@ -112,9 +113,7 @@ export function tablesOf(i18n, item, tally, how) {
             cells = values.map((cell) => cellText(i18n, item, cell, chart.decimals));
           // A row of something else than an option comes with its name at the end, where the others say how it went for them.
           const words =
-            id === ''
-              ? { text: cells.pop() ?? '', lang: '', dir: 'auto' }
-              : i18n.pick(options[index]?.text ?? spelt.get(id) ?? id);
+            id === '' ? plainWords(cells.pop() ?? '') : i18n.pick(options[index]?.text ?? spelt.get(id) ?? id);
           if (id === '') cells.push('');
           return {
             id,

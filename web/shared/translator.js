@@ -3,6 +3,7 @@
 
 import { LANGS, LANGUAGES, catalogueOf, cataloguesFor, direction } from './languages.js';
 import { digitsOf, written } from './numbers.js';
+import { isolated, plainWords } from './text_direction.js';
 
 /** @typedef {import('./wire.js').Lang} Lang */
 /** @typedef {import('./wire.js').Digits} Digits */
@@ -51,7 +52,7 @@ export function createTranslator(...words) {
       if (phrase) return t(phrase, { n: value });
       return typeof value === 'number'
         ? number(Number.isInteger(value) ? value : (Math.sign(value) * Math.round(Math.abs(value) * 100)) / 100)
-        : `\u2068${value ?? ''}\u2069`;
+        : isolated(String(value ?? ''));
     });
     // A message from another language keeps its own direction. Between marks, unlike isolates, two such messages stay in order.
     const mark = direction(from) === direction(lang) ? '' : direction(from) === 'rtl' ? '\u200f' : '\u200e';
@@ -81,9 +82,9 @@ export function createTranslator(...words) {
      * @param {T|null|undefined} text @param {Lang} [wanted] another language than the reader's @returns {Words}
      */
     pick(text, wanted = lang) {
-      if (text === null || text === undefined) return { text: '', lang: '', dir: 'auto' };
+      if (text === null || text === undefined) return plainWords('');
       // The document is marked with the language of the messages, which may be another.
-      if (typeof text === 'string') return { text, lang: catalogueOf(lang) ? '' : lang, dir: 'auto' };
+      if (typeof text === 'string') return { ...plainWords(text), lang: catalogueOf(lang) ? '' : lang };
       const own = languages.includes(wanted) ? wanted : languages.find((one) => catalogueOf(one) === wanted),
         found = [own ?? wanted, wanted, ...languages, 'en', ...Object.keys(text)].find(
           (known) => known !== 'plain' && known !== 'struck' && text[known],
@@ -91,7 +92,7 @@ export function createTranslator(...words) {
         struck = text.struck ? { struck: true } : {};
       return found
         ? { text: text[found] ?? '', lang: found, dir: direction(found), ...struck }
-        : { text: text.plain ?? '', lang: '', dir: 'auto', ...struck };
+        : { ...plainWords(text.plain ?? ''), ...struck };
     },
     get lang() {
       return lang;

@@ -1,7 +1,8 @@
 // The panel of audience questions: the form, this voter's own questions with their state, and everybody's questions.
 
 import { rewrite } from '../../shared/caret.js';
-import { el, keyed, setAttr, setShown, setText } from '../../shared/dom.js';
+import { el, keyed, setAttr, setShown, setText, setWords } from '../../shared/dom.js';
+import { plainWords } from '../../shared/text_direction.js';
 import { LENGTH_MAX, lengthOf } from './board.js';
 import { createQuestionList, mayTakePart } from './question_list.js';
 
@@ -93,7 +94,7 @@ function createOwnList({ i18n }, board) {
           ),
         (node, { text, state }) => {
           setAttr(node, 'data-is', state);
-          setText(node.children[0], text);
+          setWords(node.children[0], plainWords(text));
           setText(node.children[1], i18n.t(`qa_state_${state}`));
         },
       );

@@ -1,7 +1,8 @@
 // The questions that everybody may read and upvote. Rows never move under a finger: new ones join at the end, one that has gone
 // leaves its space, and the order changes only when the reader asks for it.
 
-import { el, keyed, setAttr, setShown, setText, setVar, svg } from '../../shared/dom.js';
+import { el, keyed, setAttr, setShown, setText, setVar, setWords, svg } from '../../shared/dom.js';
+import { plainWords } from '../../shared/text_direction.js';
 
 /** @param {import('../phone.js').Context} context @param {import('./board.js').Board} board */
 export function createQuestionList({ i18n, session, refresh }, board) {
@@ -52,7 +53,7 @@ export function createQuestionList({ i18n, session, refresh }, board) {
     if (!row && node.dataset.is !== 'gone') setVar(node, 'block-size', `${node.getBoundingClientRect().height}px`);
     if (row) setVar(node, 'block-size', '');
     setAttr(node, 'data-is', row?.state ?? 'gone');
-    setText(text, row?.text ?? i18n.t('qa_gone'));
+    setWords(text, plainWords(row?.text ?? i18n.t('qa_gone')));
     setText(state, row?.state === 'answered' ? i18n.t('qa_state_answered') : '');
     setShown(upvote, !!row);
     if (!row) return;

@@ -3,6 +3,7 @@
 // it was on the wall. And a browser that keeps nothing.
 
 import { el, keyed, setAttr, setShown, setText, setWords } from '../../shared/dom.js';
+import { plainWords } from '../../shared/text_direction.js';
 import { keyOf } from '../drafts.js';
 import { missedOf } from './ballot_status.js';
 
@@ -74,7 +75,7 @@ export function showBetween(place, { i18n, wordsFor, session, refresh, durable }
       const written = one.texts.join('\n');
       setText(label, t('never_sent'));
       setShown(label, one.changed && !!written);
-      setText(text, written);
+      setWords(text, plainWords(written));
       setShown(text, !!written);
       setText(button, i18n.t('missed_ok'));
     },

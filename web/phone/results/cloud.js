@@ -1,9 +1,10 @@
 // Words as real text, larger the more people wrote them, the most frequent first; each with its count.
 
-import { el, keyed, setAttr, setShown, setText, setVar } from '../../shared/dom.js';
+import { el, keyed, setAttr, setShown, setText, setVar, setWords } from '../../shared/dom.js';
 import { toNumber } from '../../shared/numbers.js';
 import { seriesOfTerm } from '../../shared/term_series.js';
 import { bareForm } from '../../shared/same_form.js';
+import { plainWords } from '../../shared/text_direction.js';
 
 const MOST = 60; // on a phone nobody reads more
 
@@ -55,7 +56,7 @@ export function createCloud(i18n) {
           setVar(node, '--series', `var(--series-${seriesOfTerm(term)}, var(--act))`);
           setAttr(node, 'data-term', term);
           setAttr(node, 'data-mine', mine.has(bareForm(text)));
-          setText(node.children[0], text);
+          setWords(node.children[0], plainWords(text));
           setText(node.children[1], `× ${i18n.number(count)}`);
         },
       );

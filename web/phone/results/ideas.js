@@ -4,6 +4,7 @@ import { byCategory, categoriesOf } from '../../shared/categories.js';
 import { el, keyed, setAttr, setShown, setText, setWords } from '../../shared/dom.js';
 import { stacksOf } from '../../shared/stacks.js';
 import { termHash, termOf } from '../../shared/term_of.js';
+import { plainWords } from '../../shared/text_direction.js';
 
 /** @typedef {import('../../shared/i18n.js').I18n} I18n */
 /** @typedef {import('../../shared/wire.js').Result} Result */
@@ -62,7 +63,7 @@ function showList(i18n, root, stacks, ownIn) {
       setAttr(node, 'data-term', term);
       setAttr(node, 'data-topic', stack.topic ?? false);
       setAttr(node, 'data-mine', is_mine);
-      setText(words, text);
+      setWords(words, plainWords(text));
       setText(note, is_mine ? i18n.t('mine') : '');
       setShown(note, is_mine);
       setText(number, `× ${i18n.number(count)}`);

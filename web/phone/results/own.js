@@ -2,6 +2,7 @@
 // changed and the change did not arrive, both stand there: what somebody wrote can still be read and copied.
 
 import { el, setShown } from '../../shared/dom.js';
+import { plainWords } from '../../shared/text_direction.js';
 import { createSlip } from '../slip.js';
 import { unsentTexts } from './ballot_status.js';
 
@@ -33,7 +34,7 @@ export function createOwn({ i18n, kindOf }) {
       const is_text = item.form?.ballot === 'texts';
       lost_lines =
         stale || (name === 'counted' && is_text)
-          ? unsentTexts(standing).map((text, at) => ({ id: `unsent-${at}`, text: { text, lang: '', dir: 'auto' } }))
+          ? unsentTexts(standing).map((text, at) => ({ id: `unsent-${at}`, text: plainWords(text) }))
           : [];
       setShown(lost.root, lost_lines.length > 0);
       if (lost_lines.length > 0) lost.update(item, { ...standing, name: 'draft' }, 0);

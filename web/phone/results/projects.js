@@ -1,7 +1,8 @@
 // What tables wrote, project by project: whose it is, and all its answers. The one on the projector comes first.
 
-import { el, keyed, setAttr, setShown, setText } from '../../shared/dom.js';
+import { el, keyed, setAttr, setShown, setText, setWords } from '../../shared/dom.js';
 import { projectsOf, questionsOf } from '../../shared/projects.js';
+import { plainWords } from '../../shared/text_direction.js';
 import { tableName } from '../kinds/sheets/tables.js';
 import { said } from '../kinds/writing/answer_text.js';
 
@@ -34,7 +35,7 @@ export function createProjects(i18n) {
           const [head, what, note, answers] = node.children;
           setAttr(node, 'data-project', id);
           setText(head, `${tableName(i18n, table)} · ${i18n.pick(theme).text}`);
-          setText(what, sheet.what ?? '–');
+          setWords(what, plainWords(sheet.what ?? '–'));
           setText(note, marks.has(id) ? i18n.t('mine') : '');
           setShown(note, marks.has(id));
           setAttr(node, 'data-projected', id === projected);
@@ -45,7 +46,7 @@ export function createProjects(i18n) {
             () => el('div', null, el('dt', { class: 'small soft' }), el('dd', { dir: 'auto' })),
             ({ children: [label, answer] }, name) => {
               setText(label, i18n.t(`project_${name}`));
-              setText(answer, said(i18n, item, name, sheet[name] ?? ''));
+              setWords(answer, plainWords(said(i18n, item, name, sheet[name] ?? '')));
             },
           );
         },

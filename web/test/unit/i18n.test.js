@@ -91,3 +91,15 @@ test("the first language is the browser's nearest, Arabic if it has none of ours
   assert.equal(nearestLang(undefined), 'en');
   assert.equal(direction('ar'), 'rtl');
 });
+
+test('a mostly Arabic text runs from right to left even if its first word is Latin', () => {
+  const i18n = createI18n({ en: { quote: 'See {name}.' } });
+  i18n.setLang('en');
+  for (const text of ['ISO 9001 للمصانع قبل HACCP للمطاعم', 'ISO للمصانع', 'Photoshop في كل حي']) {
+    assert.equal(i18n.pick(text).dir, 'rtl', text);
+    assert.equal(i18n.pick({ plain: text }).dir, 'rtl', text);
+    assert.equal(i18n.t('quote', { name: text }), `See \u2067${text}\u2069.`);
+  }
+  for (const text of ['A trade fair in الخليل', 'معرض في Hebron', '2027', '١٢'])
+    assert.equal(i18n.pick(text).dir, 'auto', text);
+});

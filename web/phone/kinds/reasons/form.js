@@ -2,6 +2,7 @@
 
 import { el, keyed, setAttr, setShown, setText } from '../../../shared/dom.js';
 import { SIDES, readCategory } from '../../../shared/reasons.js';
+import { plainWords } from '../../../shared/text_direction.js';
 import { iconElement } from '../../paper.js';
 import { createField, showField } from '../texts/field.js';
 import { ideas } from '../texts/ideas.js';
@@ -164,7 +165,7 @@ export const formFor = (asked) => ({
   lines: (i18n, { reasons = [] }, ballot) =>
     written(ballot).map(({ text, side, option }, at) => ({
       id: `word-${at}`,
-      text: { text, lang: '', dir: 'auto' },
+      text: plainWords(text),
       mark: [i18n.pick(reasons.find(({ id }) => id === option)?.text).text, side && i18n.t(`reasons_side_${side}`)]
         .filter(Boolean)
         .join(' · '),

@@ -2,6 +2,7 @@
 // button to write. The sheet and its form are loaded once a table is chosen.
 
 import { el, keyed, setAttr, setClass, setShown, setText, setVar, setWords } from '../../../shared/dom.js';
+import { plainWords } from '../../../shared/text_direction.js';
 import { createLater } from '../../later.js';
 import { createMeta } from '../../meta.js';
 import { badgeElement } from '../../paper.js';
@@ -37,7 +38,7 @@ const sheets = {
         .filter(([name]) => name !== 'by' && name !== 'cost')
         .map(([, answer]) => answer)
         .join(' · ');
-      return text ? [{ id: `${ballot.table}-${i + 1}`, number: i + 1, text: { text, lang: '', dir: 'auto' } }] : [];
+      return text ? [{ id: `${ballot.table}-${i + 1}`, number: i + 1, text: plainWords(text) }] : [];
     }),
   verbs,
 };

@@ -2,6 +2,7 @@
 
 import { categoriesOf } from '../../../shared/categories.js';
 import { el, keyed, setAttr, setWords } from '../../../shared/dom.js';
+import { plainWords } from '../../../shared/text_direction.js';
 import { createField, showField } from './field.js';
 import { filled, inOneLine, most } from './typed.js';
 
@@ -44,7 +45,7 @@ export const categorised = {
   lines: (i18n, item, ballot) =>
     entriesOf(finished(ballot)).map(([text, category], at) => ({
       id: `word-${at}`,
-      text: { text, lang: '', dir: 'auto' },
+      text: plainWords(text),
       mark: i18n.pick(categoriesOf(item).find(({ id }) => id === category)?.name).text,
     })),
   createPaper(i18n, _, hand) {

@@ -3,6 +3,7 @@
 
 import { el, keyed, setWords } from '../../../shared/dom.js';
 import { isCards } from '../../../shared/stacks.js';
+import { plainWords } from '../../../shared/text_direction.js';
 import { createField, showField } from './field.js';
 import { ideas } from './ideas.js';
 import { drafted, filled, fieldCount, most, shortened, spaceLeft, withText } from './typed.js';
@@ -30,8 +31,7 @@ const texts = {
       ? { text: i18n.t('words_of', { given, all }), given, all }
       : { text: i18n.t('words_written', { n: given }) };
   },
-  lines: (_, __, ballot) =>
-    filled(ballot).map((text, i) => ({ id: `word-${i}`, text: { text, lang: '', dir: 'auto' } })),
+  lines: (_, __, ballot) => filled(ballot).map((text, i) => ({ id: `word-${i}`, text: plainWords(text) })),
   finished: (ballot) => ({ words: filled(ballot) }),
   createPaper(i18n, _, hand) {
     const legend = el('legend', { class: 'visually-hidden' }),

@@ -1,7 +1,8 @@
 // Somebody writes for the table: seven short questions for each project, one a screen, in the order in which people talk. Any may stay
 // empty, nothing needs to be saved, and another phone can go on at any moment where this one stopped.
 
-import { el, keyed, setAttr, setClass, setShown, setText } from '../../../shared/dom.js';
+import { el, keyed, setAttr, setClass, setShown, setText, setWords } from '../../../shared/dom.js';
+import { plainWords } from '../../../shared/text_direction.js';
 import { reasonText } from '../../slip.js';
 import { said } from './answer_text.js';
 import { LETTERS_MAX, createField } from './fields.js';
@@ -123,9 +124,9 @@ export function createWriting(context, keeper, stop) {
     if (!beside) return;
     for (const part of [own_label, own_text]) setShown(part, `${project} ${name}` !== field_key);
     setText(own_label, i18n.t(`write_${name}`));
-    setText(own_text, own ? said(i18n, item, name, own) : i18n.t('write_open'));
+    setWords(own_text, plainWords(own ? said(i18n, item, name, own) : i18n.t('write_open')));
     setText(other_label, i18n.t('write_unsent'));
-    setText(other_text, said(i18n, item, name, beside));
+    setWords(other_text, plainWords(said(i18n, item, name, beside)));
     setText(take, i18n.t('write_take'));
     setText(leave, i18n.t('write_leave'));
   }
@@ -143,7 +144,7 @@ export function createWriting(context, keeper, stop) {
       is_text = field?.root instanceof HTMLTextAreaElement,
       is_hidden = !!name && keeper.isHidden(project, name),
       left = LETTERS_MAX - ((name && keeper.sheets[project]?.[name]?.length) || 0);
-    setText(subject, what);
+    setWords(subject, plainWords(what));
     setShown(subject, !!what && !!name && name !== 'what');
     setAttr(place, 'inert', is_hidden ? '' : null);
     setShown(limit, is_text || is_hidden);
@@ -191,7 +192,7 @@ export function createWriting(context, keeper, stop) {
         const [label, answer] = /** @type {Element} */ (row.firstElementChild).children,
           text = keeper.projects[project]?.[name];
         setText(label, i18n.t(`write_${name}`));
-        setText(answer, text ? said(i18n, item, name, text) : i18n.t('write_open'));
+        setWords(answer, plainWords(text ? said(i18n, item, name, text) : i18n.t('write_open')));
         setClass(answer, 'soft', !text);
       },
     );
