@@ -187,6 +187,14 @@ inEachEngine(
       await desk.act('close', { item: 'dots' });
       await phone.seesTextIn('.decision', '2 options adopted');
       assert.doesNotMatch(await textOf(phone), /Item 1|Now\s+Results/);
+      await phone.sees('two bars are adopted', () => document.querySelectorAll('.bar[data-lead]').length === 2);
+      assert.doesNotMatch(await textOf(phone, '.bars-figure'), /%/);
+      const ticked = await phone.page.eval(() =>
+        [...document.querySelectorAll('.bar-sign circle')]
+          .filter((circle) => circle.getBoundingClientRect().width > 0)
+          .map((circle) => circle.closest('.bar').dataset.option),
+      );
+      assert.deepEqual(ticked, ['lab', 'design']);
       await phone.seesTextIn('#status', `Adopted: ${LONG_OPTION.en}, Shared design centre`);
       await desk.act('add', { what: SLIDE });
       await desk.act('show', { item: 'slide' });

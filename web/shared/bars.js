@@ -2,7 +2,7 @@
 // and share in cells of their own; what is adopted carries a sign and not only a colour. A table with the same numbers stands beside
 // it for those who listen. Updates are drawn at most once a frame and touch only what changed.
 
-import { el, keyed, setAttr, setShown, setText, setVar, setWords } from './dom.js';
+import { el, keyed, setAttr, setShown, setText, setVar, setWords, svg } from './dom.js';
 
 /** @typedef {import('./dom.js').Words} Words */
 /** @typedef {{side: 'low' | 'high', strength: number}} Shade of a class of ratings; `strength` in per cent */
@@ -203,6 +203,16 @@ function parts(node) {
   return /** @type {Parts} */ (made.get(node));
 }
 
+/** The mark of an adopted option, as on the projector. */
+function tickElement() {
+  return svg(
+    'svg',
+    { class: 'bar-sign', viewBox: '-12 -12 24 24' },
+    svg('circle', { r: 12 }),
+    svg('path', { d: 'M-5.5 0.5l3.8 3.8 7.2-8' }),
+  );
+}
+
 /** @param {Row} row */
 function createRow(row) {
   const cell = {
@@ -219,10 +229,11 @@ function createRow(row) {
     'li',
     { class: 'bar', 'data-option': row.id },
     cell.number,
-    el('span', { class: 'bar-text' }, cell.label, el('span', { class: 'bar-sign' }, ' ✓'), cell.note, cell.why),
+    el('span', { class: 'bar-text' }, cell.label, cell.note, cell.why),
     el('span', { class: 'bar-track' }, cell.fill, cell.segments),
     cell.count,
     cell.share,
+    tickElement(),
   );
   made.set(node, cell);
   return node;

@@ -1,6 +1,7 @@
 // A result as a list of bars, with its unit, its legend and the remarks that it needs.
 
 import { createBars } from '../../shared/bars.js';
+import { layoutOf } from '../../shared/chart_model.js';
 import { el, keyed, setAttr, setShown, setText, setVar } from '../../shared/dom.js';
 import { barsOf } from '../../shared/in_words.js';
 
@@ -36,7 +37,9 @@ export function createBarFigure(i18n) {
           setVar(/** @type {HTMLElement} */ (node), '--mix', `${strength}%`);
         },
       );
-      bars.update(model);
+      // As on the projector: a share of all points is easily misread as a share of the people.
+      const are_points = layoutOf(item).unit === 'points';
+      bars.update(are_points ? { ...model, rows: model.rows.map((row) => ({ ...row, share: '' })) } : model);
     },
   };
 }
