@@ -46,8 +46,8 @@ json first_state(const core::visible_workshop& of, const reader_language& in) {
     return core::in_language(std::move(view), in.texts);
 }
 
-// The part of the page that has the vote's ballot form. Some forms come in variants, which together would not fit the
-// first flight. Each variant in web/phone/kinds accepts a vote by the same rule.
+// The part of the page that has the vote's ballot form. Some forms come in variants, which together would make the
+// page too large. Each variant in web/phone/kinds accepts a vote by the same rule.
 std::string form_part_of(const json& vote) {
     const std::string form = vote.value("/form/ballot"_json_pointer, "");
     const json params = vote.value("params", json::object());
@@ -69,8 +69,7 @@ std::string links_part_of(const json& vote) {
     return vote.value("note", json()).dump().find("://") == std::string::npos ? "" : "links";
 }
 
-// A block ends after `first` bytes, so that those are coded by their own frequencies.
-std::string gzipped(std::string_view text, std::size_t first) {
+std::string gzipped(std::string_view text) {
     constexpr int window_with_gzip_head = 15 + 16;
     z_stream packer{};
     if (deflateInit2(&packer, Z_BEST_COMPRESSION, Z_DEFLATED, window_with_gzip_head, 6, Z_DEFAULT_STRATEGY) != Z_OK)
@@ -79,9 +78,7 @@ std::string gzipped(std::string_view text, std::size_t first) {
     packer.next_out = reinterpret_cast<Bytef*>(packed.data());
     packer.avail_out = static_cast<uInt>(packed.size());
     packer.next_in = reinterpret_cast<const Bytef*>(text.data());
-    packer.avail_in = static_cast<uInt>(first);
-    deflate(&packer, Z_SYNC_FLUSH);
-    packer.avail_in += static_cast<uInt>(text.size() - first);
+    packer.avail_in = static_cast<uInt>(text.size());
     const int ended = deflate(&packer, Z_FINISH);
     packed.resize(packer.total_out);
     deflateEnd(&packer);
@@ -111,7 +108,7 @@ net::page first_pages::page(const core::visible_workshop& of, entry_number last_
             "/plain/" + of.heading().code + (long_code.empty() ? "?" : "?long=" + long_code + "&amp;"));
         last.plain.insert(last.plain.find(state_mark) + state_mark.size(), inside);
         const std::string etag = "W/\"" + to_hex(sha256(last.plain)).substr(0, 16) + '"';
-        if (std::exchange(last.etag, etag) != etag) last.gzip = gzipped(last.plain, last.plain.rfind("<style>"));
+        if (std::exchange(last.etag, etag) != etag) last.gzip = gzipped(last.plain);
     }
     return {bare.name, bare.type, last.plain, last.gzip, last.etag, last.scripts, bare.style_hash};
 }

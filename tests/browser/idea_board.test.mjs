@@ -178,7 +178,7 @@ inEachEngine('the board', (place) => {
     await desk.click('[data-act="confirm-hiding"]');
     await seesText(phone, '.options', '[…');
     await seesText(phone, '.options', 'أخفاه الميسّر');
-    await phone.page.reload(); // the page's first half draws this ballot, and the second adds the explanation
+    await phone.page.reload(); // this ballot now comes with the page
     await seesText(phone, '.options', 'أخفاه الميسّر');
     await seesText(helper, 'body', 'Hidden from the projector');
     crowd[0].cast('first', { points: { [(await optionsOn(desk))[0]]: 5 } });

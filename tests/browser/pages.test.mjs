@@ -14,7 +14,7 @@ import { errorsOf, requestsOf } from './room/skipped_checks.mjs';
 import { atEnd, facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 import { Witness } from './room/witness.mjs';
 
-const phoneBytesMax = 40_000; // compressed, both halves with the vote and its paper; the first half has a test of its own
+const phoneBytesMax = 40_000; // compressed, with the open vote
 
 /** Runs in a page: the width of a text in the page's own font. */
 function widths(...texts) {

@@ -13,15 +13,13 @@ import { recount } from './room/recount.mjs';
 import { atEnd, facilitator, inEachEngine, server } from './room/suite.mjs';
 import { Witness } from './room/witness.mjs';
 
-const firstFlight = 10 * 1448; // bytes, with the head of the answer (RFC 6928)
-
 const ballotsIn = async (running) =>
   recount(await running.log('jsonl')).entries.filter(({ type }) => type === 'ballot');
 
 inEachEngine(
   'the first ballot',
   (place) => {
-    test('of each kind is filled in with the first flight of TCP alone, and goes out when the rest has come', async (t) => {
+    test('of each kind is filled in with the page alone, and goes out when the server answers', async (t) => {
       const running = await server(t, kindsAgenda());
       const byWire = await facilitator(t, running);
       const seen = new Set();
@@ -32,13 +30,13 @@ inEachEngine(
         const link = await Link.open({ port: running.port }),
           phone = new Phone(await (await place.context(t)).page());
         atEnd(t, () => link.close());
-        link.allowance = firstFlight;
+        link.requestsAllowed = 1;
         await phone.page.raw.goto(running.address('phone', { port: link.port }), { waitUntil: 'commit' });
         await phone.click('[data-group="tanneries"]');
         await phone.seesPaper();
         await phone.marks(ballot);
         await phone.send();
-        assert.equal(await phone.page.eval(() => document.body.dataset.link), undefined, 'the rest has not come');
+        assert.equal(await phone.page.eval(() => document.body.dataset.link), 'connecting');
         link.flow();
         await phone.isKnown();
         await phone.confirmsUnusedPoints();

@@ -12,7 +12,6 @@ import { recount } from './room/recount.mjs';
 import { settle } from './room/settle.mjs';
 import { atEnd, facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
-const FIRST_FLIGHT = 10 * 1448; // bytes (RFC 6928)
 const SLIDE = { id: 'slide', kind: 'slide', title: 'A slide' };
 const QUESTION = { ar: 'ما الذي يبدأ به قطاعنا؟', en: 'What should our sector do first?' };
 const LONG_OPTION = {
@@ -212,19 +211,19 @@ inEachEngine(
       ['dots', 200],
       ['choice', 100],
     ])
-      test(`while the rest of the page loads (${name}, ${percent}%)`, async (t) => {
+      test(`while the welcome and the late modules arrive (${name}, ${percent}%)`, async (t) => {
         const { running, desk } = await openVote(t, name, { results: 'live', more_items: [SLIDE] });
         for (const command of ['close', 'round', 'open']) await desk.act(command, { item: name });
         await desk.act('show', { item: 'slide' });
         const link = await Link.open({ port: running.port }),
           phone = await newPhone(place, t);
         atEnd(t, () => link.close());
-        link.allowance = FIRST_FLIGHT;
+        link.requestsAllowed = 1;
         await phone.page.protocol.send('Page.setFontSizes', { fontSizes: { standard: 0.16 * percent } });
         await phone.page.raw.goto(running.address('phone', { port: link.port, lang: 'en' }), { waitUntil: 'commit' });
         await phone.seesPaper();
         const before = await boxesOf(phone, 'h1, .option');
-        assert.equal(await phone.page.eval(() => document.body.dataset.link), undefined, 'the rest has not come');
+        assert.equal(await phone.page.eval(() => document.body.dataset.link), 'connecting');
         link.flow();
         await phone.sees('the tabs are there', () => !!document.querySelector('.segment[data-item="slide"]'));
         await seesResultsModule(phone);

@@ -234,7 +234,7 @@ inEachEngine(
       assert.deepEqual(phone.page.errors, []);
     });
 
-    test('a vote on pictures comes in the first flight, keeps its layout, and works with images blocked', async (t) => {
+    test('a vote on pictures comes with the page, keeps its layout, and works with images blocked', async (t) => {
       const context = await place.context(t, { touch: true });
       const { running, desk, images } = await presentation(t, context);
       await images.upload(running);
@@ -242,7 +242,7 @@ inEachEngine(
       const link = await Link.open({ port: running.port }),
         phone = new Phone(await context.page());
       atEnd(t, () => link.close());
-      link.allowance = 10 * 1448;
+      link.requestsAllowed = 1;
       await phone.page.raw.route('**/images/*', (route) => route.abort());
       await phone.page.raw.goto(running.address('phone', { port: link.port }), { waitUntil: 'commit' });
       await phone.click('[data-group="tanneries"]');
@@ -254,7 +254,7 @@ inEachEngine(
           ),
         );
       const reserved = await spaces();
-      assert.equal(await phone.page.eval(() => document.body.dataset.link), undefined, 'the rest has not come');
+      assert.equal(await phone.page.eval(() => document.body.dataset.link), 'connecting');
       link.flow();
       await seesElement(phone, '.thumbnail img[data-missing]');
       assert.deepEqual(await spaces(), reserved);

@@ -115,26 +115,14 @@ async function rawAnswer(path) {
   return Buffer.concat(await socket.toArray());
 }
 
-test(
-  'in every language, the first ballot fits the first flight of TCP and the page has at most 40 KB',
-  { long: true },
-  async (t) => {
-    const end_of_first_half = Buffer.from([0, 0, 255, 255]); // an empty block of the compressed stream
-    for (const lang of CATALOGUES.filter((one) => !LANGS.includes(one))) {
-      const desk = await hold(t, { ...kindsAgenda(), languages: [lang] }),
-        { items } = desk.welcome.workshop;
-      for (const { id } of items.filter(
-        ({ form }, at) => at === items.findIndex((one) => one.form?.ballot === form?.ballot),
-      )) {
-        await desk.act('open', { item: id });
-        const answer = await rawAnswer(`/${running.code}`),
-          first = answer.indexOf(end_of_first_half);
-        assert.ok(first > 0 && first <= 10 * 1448, `${lang}, ${id}: ${first} bytes`);
-        if (id === items[0].id) assert.ok(answer.length <= 40_000, `${lang}: ${answer.length} bytes`);
-      }
-    }
-  },
-);
+test('in every language, the page with an open choice has at most 40 KB', { long: true }, async (t) => {
+  for (const lang of CATALOGUES.filter((one) => !LANGS.includes(one))) {
+    const desk = await hold(t, { ...kindsAgenda(), languages: [lang] });
+    await desk.act('open', { item: desk.welcome.workshop.items[0].id });
+    const { length } = await rawAnswer(`/${running.code}`);
+    assert.ok(length <= 40_000, `${lang}: ${length} bytes`);
+  }
+});
 
 /** For each list of languages, the spellings that are one word. */
 const SPELLINGS = {

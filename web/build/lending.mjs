@@ -59,8 +59,8 @@ export function borrowing(pageFiles, lent, places) {
   };
 }
 
-/** What a script says to lend these names, behind all that are lent already. @param {{file: string, name: string}[]} all */
+/** What the page's script says to lend these names. @param {{file: string, name: string}[]} all */
 export function lendingLines(all) {
   const imports = all.map(({ file, name }, at) => `import { ${name} as lent${at} } from ${JSON.stringify(file)};\n`);
-  return `${imports.join('')}(globalThis.sawt ??= []).push(${all.map((_, at) => `lent${at}`).join(', ')});`;
+  return `${imports.join('')}globalThis.sawt = [${all.map((_, at) => `lent${at}`).join(', ')}];`;
 }

@@ -1,7 +1,7 @@
 // The phone's page and its parts, once in each language; who chooses another one gets all its words. Reads, writes nothing.
 //
-//   the page     one HTML text in two halves: first.js, which shows a ballot, and phone.js
-//   papers       one for each form of ballot; the server puts that of the open vote before the first half
+//   the page     one HTML text with phone.js and phone.css inside
+//   papers       one for each form of ballot; the server puts that of the open vote before the page's script
 //   late parts   modules at addresses that may be kept for ever: kinds of ballots, results, receipts
 // @ts-nocheck
 
@@ -19,18 +19,14 @@ const page = 'phone';
 // Of these shared files the page uses a little and late parts the rest, so lending would make every page heavier: they bring a copy.
 // So do those that use a package, whose files take more than names from each other.
 const copied = ['bytes.js', 'numbers.js', 'result.js'];
-// The first half has the code that says these, but only the second half runs it.
-const saidLater = ['group_change_hint'];
 const isCopied = (file) => copied.some((name) => file.endsWith(join('shared', name))) || file.includes('node_modules');
 
-/** By the form of a ballot, with its variant after a hyphen, or by the secrecy of a vote: the file, its style sheet, and its own words. What tables write waits for the page. */
+/** By the form of a ballot, with its variant after a hyphen, or by the secrecy of a vote: the file, its style sheet, and its own words. A choice needs none, and what tables write comes later. */
 const papers = {
-  choice: ['choice.js', 'controls/choice_row.css'],
-  approval: ['choice.js', 'controls/choice_row.css'],
   dots: ['kinds/points/dots.js', 'kinds/points/dots.css', 'phone/points'],
   secret: ['secrecy/secrecy.js', 'secrecy/secrecy.css', 'phone/secrecy'],
   named: ['secrecy/secrecy.js', 'secrecy/secrecy.css', 'phone/secrecy'],
-  links: ['links/early.js', 'links/links.css'],
+  links: ['links/links.js', 'links/links.css'],
   ...Object.fromEntries(
     [
       'budget',
@@ -152,12 +148,11 @@ export async function phoneFiles(web) {
   async function part(contents, before, format = 'iife') {
     const own = new Map(),
       found = await made(contents, 'js', [borrowing(before, own), pageWords(sections)]);
-    const says = saidIn(found.text);
     let code;
     for (const [file, names] of own) lent.set(file, new Set([...(lent.get(file) ?? []), ...names]));
     return {
       files: new Set([...before, ...found.sources.filter((file) => !isCopied(file))]),
-      says: (key) => says(key) && (before.size > 0 || !saidLater.includes(key)),
+      says: saidIn(found.text),
       async in(lang, takes, more = '') {
         code ??= await made(contents + more, 'js', [borrowing(before, own, places), wordPlaceholders()], format);
         return withWords(code.text, lang, takes);
@@ -165,46 +160,39 @@ export async function phoneFiles(web) {
     };
   }
 
-  const first = await part(`import ${text(web, at('first.js'))};`, new Set()),
-    second = await part(`import ${text(web, at('phone.js'))};`, first.files),
+  const main = await part(`import ${text(web, at('phone.js'))};`, new Set()),
     modules = new Map(),
     early = new Map();
   for (const { name, script, sheet } of entriesOf(web)) {
     const contents = `export * from ${text(web, script)}; export const css = ${JSON.stringify(await styleOf(sheet))};`;
-    modules.set(name, await part(contents, second.files, 'esm'));
+    modules.set(name, await part(contents, main.files, 'esm'));
   }
   for (const [name, [script, sheet, own = 'phone']] of Object.entries(papers)) {
     const [folder] = script.split('/'),
       [as, gives] = folder in otherParts ? [folder, otherParts[folder]] : [name.split('-')[0], 'kindOf'];
     const contents = `import { ${gives} } from ${text(web, at(script))}; import { words } from '#words/core+phone+${own}';
       give({ ${gives}, words, css: ${JSON.stringify(await styleOf(at(sheet)))} });`;
-    early.set(name, { as, ...(await part(contents, first.files, 'esm')) });
+    early.set(name, { as, ...(await part(contents, main.files, 'esm')) });
   }
   checkKeys(sections);
   const all = [...lent].flatMap(([file, names]) => [...names].map((name) => ({ file, name }))),
-    lends = [true, false].map((early_on) => all.filter(({ file }) => first.files.has(file) === early_on)),
-    places = lends.flat().map(({ file, name }) => lentName(file, name));
+    places = all.map(({ file, name }) => lentName(file, name));
 
   const texts = [],
     papersOf = new Map(),
     files = new Map();
   const common = {
     'head.js': await oldScript(at('head.js')),
-    'first.css': await styleOf(at('first.css')),
     'phone.css': await styleOf(at('phone.css')),
   };
   for (const lang of CATALOGUES) {
     for (const [name, one] of modules) texts.push({ name, ending: 'js', lang, text: await one.in(lang) });
     const of_page = textsOf('core+phone', 'en');
     for (const [name, one] of early) {
-      const code = await one.in(lang, (key) => one.says(key) && !(first.says(key) && key in of_page));
+      const code = await one.in(lang, (key) => one.says(key) && !(key in of_page));
       papersOf.set(`first/${name}-${lang}`, inside(`parts.${one.as}=give=>{${code}}`, page));
     }
-    files.set(lang, {
-      ...common,
-      'first.js': await first.in(lang, first.says, lendingLines(lends[0])),
-      'phone.js': await second.in(lang, (key) => !first.says(key), lendingLines(lends[1])),
-    });
+    files.set(lang, { ...common, 'phone.js': await main.in(lang, undefined, lendingLines(all)) });
   }
   const pageIn = (lang, names) => pageOf(readFileSync(at('index.html'), 'utf8'), files.get(lang), lang, names);
   return { sources: [...sources, at('head.js')], texts, papers: papersOf, pageIn };

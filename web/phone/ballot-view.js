@@ -1,5 +1,5 @@
-// A ballot as far as it needs no network: the question, the rule in words, the paper, and the dock at the thumb. It may stand before the
-// rest of the page has come, which then adds sending and the slip to it (vote-view.js); so `context` is read anew at each use.
+// A ballot as far as it needs no network: the question, the rule in words, the paper, and the dock at the thumb. The console's preview shows
+// it alone; on a phone, vote-view.js adds sending and the slip.
 
 import { el, setAttr, setShown, setText } from '../shared/dom.js';
 import { createDock } from './dock.js';

@@ -8,8 +8,8 @@ export const groupIn = (workshop, storage) => workshop?.groups.find(({ id }) => 
 /** @param {Pick<import('./phone.js').Context, 'i18n'|'setGroup'|'createLanguages'>} context */
 export function createGroupView(context) {
   const { i18n } = context,
-    language_place = el('div', { class: 'language-place' });
-  let languages = /** @type {import('./phone.js').Mounted|undefined} */ (undefined);
+    languages = context.createLanguages(),
+    language_place = el('div', { class: 'language-place' }, languages.root);
   const title = el('h1', { tabindex: -1 }),
     hint = el('p', { class: 'rule' }),
     list = el('ul', { class: 'groups' });
@@ -32,10 +32,7 @@ export function createGroupView(context) {
     root,
     /** @param {Pick<import('../shared/store.js').State, 'workshop'|'you'>} state */
     update(state) {
-      // Another language needs the second half of the page, and so these buttons come with it.
-      languages ??= context.createLanguages?.();
-      if (languages && !language_place.firstChild) language_place.append(languages.root);
-      languages?.update();
+      languages.update();
       setText(title, i18n.t('group_title'));
       setText(hint, i18n.t(state.you?.group ? 'group_change_hint' : 'group_hint'));
       setShown(language_place, !!state.workshop?.languages[1]);

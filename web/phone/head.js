@@ -4,6 +4,10 @@
 
 var page = /** @type {any} */ (self);
 page.parts = {};
+// A page that the network has cut short has no script, or only a part of it.
+document.onreadystatechange = function () {
+  if (!document.getElementById('floor')) setTimeout(location.reload.bind(location), 2000);
+};
 if (!page.BigInt || !CSS.supports('selector(:not(a,b))'))
   location.replace('/plain' + location.pathname + location.search);
 else if (/^.\d{6}$/.test(location.pathname)) {

@@ -1,11 +1,11 @@
-// The header's controls: the group button, the timer and the language.
+// The header: the participant's group or the workshop's title, the timer and the language.
 
-import { el, keyed, setAttr, setShown, setText, setWords } from '../shared/dom.js';
+import { el, keyed, setAttr, setClass, setShown, setText, setWords } from '../shared/dom.js';
 import { nameTab } from '../shared/tab.js';
 import { groupIn } from './group-view.js';
 import { tablet } from './identity.js';
 import { menuOf, wordsOfLanguage } from './language.js';
-import { group_button, i18n, place, showHead } from './page.js';
+import { i18n, place } from './page.js';
 import { iconElement } from './paper.js';
 import { isClosingSoon, timeLeft } from './parts.js';
 
@@ -21,8 +21,17 @@ export function createHeader({ setLang, changeGroup }) {
   const chooser = el('label', { class: 'head-button head-lang' }, iconElement(GLOBE), language),
     clock = el('span'),
     time = el('span', { class: 'time num', role: 'timer', 'data-time': '' }, iconElement(HOURGLASS), clock);
-  place('head').append(time, chooser);
-  group_button.onclick = changeGroup;
+  const title = el('bdi', { class: 'head-title' }),
+    sample = el('p', { class: 'head-sample' }),
+    group_name = el('bdi', { class: 'head-group' });
+  const group_button = el(
+    'button',
+    { class: 'head-button', type: 'button', onclick: changeGroup },
+    group_name,
+    iconElement('m8 10 4 4 4-4'),
+  );
+  const root = place('head');
+  root.append(el('div', { class: 'head-text' }, title, group_button), sample, time, chooser);
 
   /** @param {import('./session.js').Session} session @returns {import('../shared/wire.js').T|undefined} */
   function groupName({ state: { workshop, you }, storage }) {
@@ -41,7 +50,13 @@ export function createHeader({ setLang, changeGroup }) {
         group = session ? groupName(session) : undefined,
         is_fixed = !!session?.state.you?.card_group,
         left = session && item && timeLeft(item, session.now());
-      showHead(workshop, group);
+      setWords(title, i18n.pick(workshop?.title ?? i18n.t('sawt')));
+      setShown(title, !group && title.textContent !== document.querySelector('h1')?.textContent);
+      setText(sample, i18n.t(workshop?.rehearsal ? 'rehearsal' : 'sample'));
+      setShown(sample, !!workshop?.sample);
+      setClass(root, 'head-with-sample', !!workshop?.sample);
+      setWords(group_name, i18n.pick(group));
+      setShown(group_button, !!group);
       setAttr(group_button, 'disabled', is_fixed);
       setAttr(group_button, 'data-action', !is_fixed && 'change-group');
       setAttr(group_button, 'aria-label', `${i18n.t('my_group')}: ${i18n.pick(group).text}`);

@@ -2,6 +2,7 @@
 // there. A touch is shown before anything travels. The paper keeps no state of its own.
 
 import { el, keyed, setAttr, setClass, setShown, setText, setWords, svg } from '../shared/dom.js';
+import { isHiddenOption } from '../shared/hidden_option.js';
 import { shownOptions } from './order.js';
 
 /** @typedef {import('./kinds.js').I18n} I18n */
@@ -53,14 +54,11 @@ export function textElements() {
   );
 }
 
-/** The line under an option. phone.js replaces `of`, because the page's first half has no room for a longer rule. */
-export const details = { of: (/** @type {Row['option']} */ option) => option.detail };
-
 /** @param {I18n} i18n @param {Element} node @param {Row} row */
 export function showText(i18n, node, { option, number }) {
   const text = /** @type {HTMLElement} */ (node.querySelector('.option-text')),
     [name, detail] = text.children,
-    more = details.of(option);
+    more = isHiddenOption(i18n.pick(option.text).text) ? i18n.t('write_hidden') : option.detail;
   setAttr(text, 'data-image', !!option.image);
   for (const badge of node.querySelectorAll('.ballot-number')) setText(badge, i18n.number(number));
   setWords(name, i18n.pick(option.text));

@@ -1,5 +1,5 @@
-// The second half of the phone's page (first.js is the first): one question a screen. It chooses the view from what it knows of the workshop, keeps the header, the
-// line about the connection and the one spoken status in step, and hands touches to the session.
+// The phone's page: one question a screen. It chooses the view from what it knows of the workshop, keeps the header, the line about the
+// connection and the one spoken status in step, and hands touches to the session.
 //
 // For tests, stable marks in the page:
 //   data-link     connecting | socket | requests | none     on body: how the server is heard
@@ -15,15 +15,12 @@
 //   data-value    a value of a scale, or none;  data-more  how many options are out of view
 //   data-time  the time that is left;  data-here  how many are connected;  data-voted  how many have voted;  data-line  the line about the connection
 
-import { words } from '#words/core+phone';
 import { el, setAttr, setShown, setText } from '../shared/dom.js';
-import { isHiddenOption } from '../shared/hidden_option.js';
-import { addFormats } from '../shared/i18n.js';
 import { empty } from '../shared/store.js';
 import { createAnnouncer } from './announcements.js';
 import { castAgain } from './cast_again.js';
+import { readEmbedded } from './embedded.js';
 import { extrasIn, wantedExtras } from './extras.js';
-import { first } from './first.js';
 import { loadFont } from './font.js';
 import { createGroupView } from './group-view.js';
 import { createHeader } from './header.js';
@@ -44,7 +41,6 @@ import {
 import { createMoreBelow } from './more_below.js';
 import { neededItems, wantedParts } from './needs.js';
 import { dress, i18n, inVerbsOf, place, say } from './page.js';
-import { details } from './paper.js';
 import { createLanguages, createSegments } from './segments.js';
 import { openSession, voterStorage } from './session.js';
 import { reasonText } from './slip.js';
@@ -65,24 +61,21 @@ const VIEWS = {
   failed: createWaitView,
   waiting: createWaitView,
   receipts: createReceiptsView,
-  group: (context) => takenOver(first.group, context) ?? createGroupView(context),
+  group: createGroupView,
   slide: createSlideView,
   swot: createSwotView,
   soon: createSoonView,
   vote: (context, voting, item) =>
-    item.form?.ballot === 'sheets'
-      ? createTableView(context, voting)
-      : createVoteView(context, voting, item, takenOver(first.ballot, context)),
+    item.form?.ballot === 'sheets' ? createTableView(context, voting) : createVoteView(context, voting, item),
   closed: createClosedView,
   results: createResultsView,
 };
 
-details.of = ({ text, detail }) => (isHiddenOption(i18n.pick(text).text) ? i18n.t('write_hidden') : detail);
-
 const main = place('main'),
   line = place('line');
 const late = createLate(arrived, () => show()),
-  kindOf = kindsOf(late);
+  kindOf = kindsOf(late),
+  embedded = readEmbedded(late.stand_ins);
 
 let session = /** @type {import('./session.js').Session|null} */ (null);
 let unknown = ''; // a code that turned out to be nobody's
@@ -92,8 +85,8 @@ let mounted = /** @type {Mounted|null} */ (null),
   needs_focus = false;
 let news = /** @type {ReturnType<typeof createAnnouncer>|undefined} */ (undefined);
 let entering = /** @type {string|null} */ (null), // a workshop whose storage is being read
-  came = /** @type {object} */ ({ workshop: first.workshop, begun: /** @type {any} */ (self).begun });
-let next_lang = chosenLang(first.workshop) ?? null,
+  came = /** @type {object} */ ({ workshop: embedded, begun: /** @type {any} */ (self).begun });
+let next_lang = chosenLang(embedded) ?? null,
   held = next_lang !== null && next_lang !== i18n.lang && !fetchMessages(next_lang);
 
 const header = createHeader({ setLang, changeGroup }),
@@ -101,10 +94,8 @@ const header = createHeader({ setLang, changeGroup }),
   tabs = createSegments('item', toItem),
   between = el('div', { class: 'between', hidden: true }),
   receipts_link = el('a', { class: 'button button-quiet', href: RECEIPTS, 'data-action': 'receipts' });
-addFormats(i18n).add(words);
 main.after(more.root);
 followKeyboard();
-Object.assign(late.stand_ins, first.parts);
 setAttr(document.body, 'data-link', 'connecting');
 addEventListener('hashchange', () => tabletOfAddress() !== tablet && location.reload());
 if (held) {
@@ -125,14 +116,6 @@ enter(codeOfAddress(), 'none');
 /** The address of a workshop, or of the page that asks for a code. @param {string|null} code */
 function addressOf(code) {
   return `/${code ?? ''}${location.search}${tablet && `#tablet=${tablet}`}`;
-}
-
-/** A view that the first half has left standing goes on, with its focus and what was typed. @template {{root: HTMLElement}} V @param {V|undefined} view @param {Context} context */
-function takenOver(view, context) {
-  if (mounted || context.session.heard || !view?.root.isConnected) return undefined;
-  Object.assign(first.context, context);
-  queueMicrotask(() => first.pressed?.click());
-  return view;
 }
 
 /**
@@ -178,7 +161,7 @@ function languageButtons() {
 }
 
 function workshopNow() {
-  return session?.state.workshop ?? first.workshop;
+  return session?.state.workshop ?? embedded;
 }
 
 /** Changes to the wanted language as soon as its messages are there. */
@@ -399,10 +382,8 @@ function mount(key, create, update, state) {
     mounted = next;
     mounted_key = key;
     update(next);
-    if (!next.root.isConnected) {
-      main.replaceChildren(next.root);
-      scrollTo(0, 0);
-    }
+    main.replaceChildren(next.root);
+    scrollTo(0, 0);
     if (state) main.prepend(tabs.root, between); // an address where one types a code has none
     if (state) main.append(receipts_link);
   } else update(mounted);

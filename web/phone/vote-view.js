@@ -27,9 +27,10 @@ const GROW_MS = 4000; // a ballot that grows is sent after a pause of this lengt
 const GROW_TOUCHES = 3;
 const RETRY_MS = 10000;
 
-/** @param {import('./phone.js').Context} context @param {Voting} voting @param {Item} item @param ballot one that stands already */
-export function createVoteView(context, voting, item, ballot = createBallotView(context, item)) {
+/** @param {import('./phone.js').Context} context @param {Voting} voting @param {Item} item */
+export function createVoteView(context, voting, item) {
   const { i18n, refresh, hurry, kindOf, late, reload, session } = context,
+    ballot = createBallotView(context, item),
     { root, place, dock, answer } = ballot;
   let sent_ballot = /** @type {import('./kinds.js').Ballot|undefined} */ (undefined),
     grown = 0,

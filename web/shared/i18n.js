@@ -1,5 +1,4 @@
-// A page's messages, texts and numbers in the reader's language: the translator, with the formats that the first half of the phone's
-// page does without.
+// A page's messages, texts and numbers in the reader's language: the translator, with formats for numbers and times.
 
 import { decimal, inDigits, percent, written } from './numbers.js';
 import { createTranslator } from './translator.js';
@@ -10,7 +9,7 @@ import { createTranslator } from './translator.js';
 /** @typedef {ReturnType<typeof createI18n>} I18n */
 
 /** Adds exact numbers, percentages and times. @param {ReturnType<typeof createTranslator>} i18n */
-export const addFormats = (i18n) =>
+const addFormats = (i18n) =>
   Object.assign(i18n, {
     /** @param {import('./wire.js').Wire} value with at most two decimals */
     number: (value) => written(decimal(value), i18n.lang, i18n.digits),

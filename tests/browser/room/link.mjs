@@ -32,7 +32,7 @@ export class Link {
   connections = 0;
   bytesDown = 0;
   bytesCame = 0; // of those, to the phone
-  allowance = Infinity; // bytes that a connection brings to the phone; the rest waits for `flow`
+  requestsAllowed = Infinity; // later ones, and all else that the phone sends, wait for `flow`
   /** What the phone did since `forget`, in its order. @type {('opens'|'closes')[]} */
   story = [];
   #forgotten = new Set();
@@ -61,15 +61,15 @@ export class Link {
     };
     this.story.push('opens');
     phone.on('data', (bytes) => {
-      if (!this.#forgotten.has(phone)) carry(this.#up, server)(bytes);
-      else if (bytes[0] === closeFrame) this.story.push('closes');
+      if (this.#forgotten.has(phone)) {
+        if (bytes[0] === closeFrame) this.story.push('closes');
+      } else if (this.requestsAllowed-- > 0) carry(this.#up, server)(bytes);
+      else this.waiting.push(() => carry(this.#up, server)(bytes));
     });
     server.on('data', (bytes) => {
       if (this.#forgotten.has(server)) return;
       this.bytesDown += bytes.length;
-      const free = Math.max(0, this.allowance - server.bytesRead + bytes.length);
-      carry(this.#down, phone)(bytes.subarray(0, free));
-      if (free < bytes.length) this.waiting.push(() => carry(this.#down, phone)(bytes.subarray(free)));
+      carry(this.#down, phone)(bytes);
     });
     for (const [one, other] of [
       [phone, server],
@@ -100,7 +100,7 @@ export class Link {
   }
 
   flow() {
-    this.allowance = Infinity;
+    this.requestsAllowed = Infinity;
     this.stalled.clear();
     for (const deliver of this.waiting.splice(0)) deliver();
   }

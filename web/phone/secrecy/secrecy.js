@@ -67,7 +67,7 @@ export function createSecrecy(context, given) {
     if (text && shown) {
       context.session.storage.set(TYPED_NAME, text);
       takeName(shown, context.session);
-      context.nameChanged?.(); // absent until the second half of the page is there, and so is any ballot
+      context.nameChanged();
       given(); // the field has gone, so the keyboard starts again at the question
       say(i18n.t('name_is', { name: text }));
     } else {

@@ -166,9 +166,9 @@ function modulesOf(path, found = new Map()) {
 /** The sections that a module asks for by itself. @param {string} path */
 const sectionsOf = (path) => /'#words\/([^']+)'/.exec(readFileSync(new URL(path, web), 'utf8'))?.[1] ?? '';
 
-/** What a page has; a late part of the phone has the page's too. @param {string} entry */
+/** What a page has. The phone's are asked for by page.js, and its late parts have them too. @param {string} entry */
 const sectionsFor = (entry) =>
-  [late.includes(entry) && sectionsOf('phone/phone.js'), sectionsOf(entry)].filter(Boolean).join('+');
+  [entry.startsWith('phone/') && sectionsOf('phone/page.js'), sectionsOf(entry)].filter(Boolean).join('+');
 
 /** The keys that code says: whole ones, and the beginnings of those that are put together. @param {string} code */
 function* keysIn(code) {
