@@ -81,7 +81,7 @@ function hindrances() {
 const marksFilled = () =>
   [
     ...document.querySelectorAll(
-      '.mine > * > .tick-box, [data-picked] .cell-box, span[data-picked], .pips [data-given]',
+      '.mine > * > .tick-box, [data-picked] .cell-box, span[data-picked], .pips [data-filled]',
     ),
   ]
     .filter((mark) => mark.checkVisibility())

@@ -5,6 +5,7 @@ import { test } from 'node:test';
 
 import { agendaWith, itemOf } from './phone/forms.mjs';
 import { applyView, faultsOf } from './phone/layout.mjs';
+import { prioritiesAgenda } from './phone/priorities.mjs';
 import { violations } from './room/axe.mjs';
 import { Link } from './room/link.mjs';
 import { Phone } from './room/phone.mjs';
@@ -92,11 +93,41 @@ inEachEngine('a field for points', (place) => {
   });
 });
 
+inEachEngine('a ballot with steppers', (place) => {
+  test('is filled in and submitted by keyboard alone', async (t) => {
+    const { running } = await openVote(t, 'dots', { params: { dots: 1 } }),
+      phone = await phoneAt(place, t, running);
+    /** Tab until the control has the focus, and then Enter. */
+    async function pressOn(selector) {
+      const hasFocus = () => phone.page.eval((wanted) => document.activeElement.matches(wanted), selector);
+      for (let tabs = 0; tabs < 30 && !(await hasFocus()); tabs++) await phone.page.press('Tab');
+      assert.ok(await hasFocus(), selector);
+      await phone.page.press('Enter');
+    }
+    await pressOn('[data-option="design"] [data-action="plus"]');
+    await phone.seesTextIn('[data-left]', '0 points left');
+    await pressOn('[data-action="send"]');
+    await phone.seesState('counted');
+    assert.deepEqual(await ballotsIn(running), [{ points: { design: 1 } }]);
+  });
+
+  test('gives a point for a click on the text, and none for one on the count', async (t) => {
+    const { running } = await openVote(t, 'dots'),
+      phone = await phoneAt(place, t, running);
+    for (const part of ['[data-option="lab"] [data-points]', '[data-option="design"] .option-name']) {
+      const [[x, y, width, height]] = await boxesOf(phone, part);
+      await phone.page.clickAt(x + width / 2, y + height / 2);
+    }
+    await phone.seesTextIn('[data-option="design"] [data-points]', '1');
+    assert.deepEqual(await phone.marked(), { design: 1 });
+  });
+});
+
 inEachEngine(
   'a ballot with points',
   (place) => {
     for (const name of ['dots', 'allocation', 'quadratic'])
-      test(`takes a tap anywhere on a card, and nothing moves (${name})`, async (t) => {
+      test(`takes a tap on a card's text and margins, and nothing moves (${name})`, async (t) => {
         const { running } = await openVote(t, name),
           phone = await phoneAt(place, t, running, { touch: true }),
           before = await boxesOf(phone),
@@ -119,6 +150,61 @@ inEachEngine(
         }
         await phone.page.raw.tap('[data-option="lab"] [data-action="minus"]');
         await phone.seesTextIn('[data-left]', seen.at(-2));
+      });
+
+    for (const name of ['dots', 'quadratic'])
+      test(`gives no point for a tap on the count or on a disabled minus (${name})`, async (t) => {
+        const { running } = await openVote(t, name, { params: name === 'dots' ? { dots: 5 } : { credits: 20 } }),
+          phone = await phoneAt(place, t, running, { touch: true }),
+          targets = await boxesOf(phone, '[data-option="design"] :is([data-action="minus"], [data-points])');
+        assert.equal(targets.length, 2);
+        for (const [x, y, width, height] of targets) {
+          await phone.page.raw.touchscreen.tap(x + width / 2, y + height / 2);
+          await phone.page.raw.touchscreen.tap(x + width / 2, y + 3);
+          await phone.page.raw.touchscreen.tap(x + 2, y + height - 3);
+        }
+        await phone.marks({ points: { lab: 1 } });
+        assert.deepEqual(await phone.marked(), { lab: 1 });
+      });
+
+    test('puts the stepper below a long option, and beside a short one', async (t) => {
+      const { running } = await openVote(t, 'dots'),
+        phone = await phoneAt(place, t, running);
+      async function isBelow(id) {
+        const [[, top, , height], [, stepper]] = await boxesOf(
+          phone,
+          `[data-option="${id}"] :is(.option-text, .stepper)`,
+        );
+        return stepper >= top + height - 1;
+      }
+      assert.deepEqual([await isBelow('lab'), await isBelow('design')], [true, false]);
+    });
+
+    for (const lang of ['ar', 'en'])
+      test(`shows its question, its rules and six of nine options, or one with text at 200% (${lang})`, async (t) => {
+        const running = await server(t, prioritiesAgenda()),
+          desk = await facilitator(t, running),
+          phone = await newPhone(place, t);
+        await phone.page.open(running.address('phone', { lang }));
+        await phone.sees('the font has come', (is_needed) => !is_needed || document.fonts.size > 0, lang === 'ar');
+        await desk.act('open', { item: 'priorities' });
+        await phone.seesPaper();
+        for (const [percent, least_options] of [
+          [100, 6],
+          [200, 1],
+        ]) {
+          await applyView(phone, { width: 360, height: 640, percent, lang, theme: 'light' });
+          assert.deepEqual(await faultsOf(phone.page, { least_options }), [], `${percent}%`);
+          const [[, first_option]] = await boxesOf(phone),
+            lines = await boxesOf(phone, 'h1, .rule');
+          assert.equal(lines.length, 3);
+          assert.ok(lines[0][1] < 24, 'no bar is above the question');
+          for (const [, y, , height] of lines) assert.ok(y >= 0 && height > 0 && y + height <= first_option);
+          const header_paint = await phone.page.eval(
+            () => getComputedStyle(document.querySelector('#head')).backgroundColor,
+          );
+          assert.equal(header_paint, 'rgba(0, 0, 0, 0)', 'nothing covers the question');
+        }
       });
 
     test('gives no point when it is scrolled', async (t) => {
@@ -249,6 +335,26 @@ inEachEngine(
         return !!line && document.elementFromPoint(180, line.getBoundingClientRect().top + 5) === line;
       });
       await assertStill(phone, before);
+    });
+
+    test('when a timer starts, which stays in view, or the line about live results comes', async (t) => {
+      const { running, desk } = await openVote(t, 'dots'),
+        phone = await phoneAt(place, t, running),
+        before = await boxesOf(phone);
+      await desk.act('countdown', { item: 'dots', seconds: 600 });
+      await phone.sees(
+        'the timer is in the bottom bar',
+        () => document.querySelector('.dock [data-time]')?.offsetWidth > 0,
+      );
+      await assertStill(phone, before);
+      await desk.act('reveal', { item: 'dots' });
+      await phone.sees('the line is there', () => !document.querySelector('[data-notice="live"]').hidden);
+      await assertStill(phone, before);
+      await phone.votes({ points: { lab: 1 } });
+      await phone.sees(
+        'the timer is in the header',
+        () => document.querySelector('#head [data-time]')?.offsetWidth > 0,
+      );
     });
 
     test('when the Arabic font arrives, which waits until the ballot has gone', async (t) => {

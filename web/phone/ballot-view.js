@@ -1,6 +1,7 @@
 // A ballot as far as it needs no network: the question, the rule in words, the paper, and the dock at the thumb. The console's preview shows
 // it alone; on a phone, vote-view.js adds sending and the slip.
 
+import { showsEachBallot } from '../shared/batches.js';
 import { el, setAttr, setShown, setText } from '../shared/dom.js';
 import { createDock } from './dock.js';
 import { seedOf } from './order.js';
@@ -21,6 +22,8 @@ export function createBallotView(context, item) {
   const question = createQuestion(i18n),
     round = el('strong', { class: 'round small soft' }),
     rule = el('p', { class: 'rule' }),
+    live = el('p', { class: 'rule', 'data-notice': 'live' }),
+    rules = el('div', { class: 'rules' }, rule, live),
     place = el('div', { class: 'stack' }),
     dock = createDock(i18n);
   const root = el(
@@ -28,7 +31,7 @@ export function createBallotView(context, item) {
     { class: 'view view-vote', 'data-view': 'vote', 'data-state': 'draft' },
     round,
     question.root,
-    rule,
+    rules,
     place,
     dock.links,
     dock.root,
@@ -70,7 +73,7 @@ export function createBallotView(context, item) {
       // The paper waits for what is to be known before the first choice.
       if (!secrecy && !isPlain(now)) {
         secrecy = context.late.get('secrecy')?.createSecrecy(context, anew);
-        if (secrecy) rule.before(secrecy.root);
+        if (secrecy) rules.before(secrecy.root);
       }
       secrecy?.update(now);
       if (secrecy) setShown(secrecy.root, !how.sent || now.secrecy === 'named');
@@ -84,15 +87,19 @@ export function createBallotView(context, item) {
       setShown(round, !!now.rounds?.[now.round - 1]?.numbered);
       question.update(now);
       setText(rule, kind?.rule(i18n, now) ?? '');
-      setShown(rule, !how.sent && !!kind?.rule(i18n, now));
+      setText(live, i18n.t('live_notice'));
+      setShown(live, !!showsEachBallot(context.session.state, now));
+      setShown(rules, !how.sent);
       setShown(place, !how.sent);
       if (how.sent) paper?.reset?.();
       else paper?.update(now, draft, seedOf(context.session.storage), former);
+      const is_unfinished = !kind || !!kind.lack(now, draft) || !!kind.reminder?.(i18n, now, draft),
+        state = { ...how, is_unfinished };
       dock.update(
         kind?.left(i18n, now, draft),
         (!how.sent && paper?.steps?.()) || {},
         touch,
-        hint && i18n.t(...hint) !== paper?.problem?.() ? { ...how, hint: i18n.t(...hint), strong: true } : how,
+        hint && i18n.t(...hint) !== paper?.problem?.() ? { ...state, hint: i18n.t(...hint), strong: true } : state,
       );
     },
   };

@@ -15,6 +15,7 @@ export const buttonElement = (action, look = '') =>
  * @property {string} [hint] shown above the main button
  * @property {boolean} [strong] the hint answers a tap, or is urgent
  * @property {boolean} [hurried] time is nearly up, so Submit is the main button on every step
+ * @property {boolean} [is_unfinished] something is missing or left to give, so Submit does not invite a tap yet
  * @property {string} [verb] the key of the Submit button's text
  * @property {string} [status] shown beside the main button of a form that has nothing to count
  */
@@ -42,7 +43,12 @@ export function createDock(i18n) {
      * @param {import('./kinds.js').Left|null|undefined} left @param {import('./kinds.js').Steps} steps
      * @param {import('./kinds.js').Hand['touch']} touch @param {DockState} state
      */
-    update(left, steps, touch, { sent, hurried, hint = '', strong = false, verb = 'send', status = '' }) {
+    update(
+      left,
+      steps,
+      touch,
+      { sent, hurried, is_unfinished, hint = '', strong = false, verb = 'send', status = '' },
+    ) {
       const { all = 0, given = 0, text = status } = left ?? {},
         bar = left?.bar || all > PIPS,
         is_link = !!steps.next && !hurried;
@@ -57,7 +63,7 @@ export function createDock(i18n) {
         [...Array(bar ? 0 : all).keys()],
         String,
         () => el('i'),
-        (pip, i) => setAttr(pip, 'data-given', i < given),
+        (pip, i) => setAttr(pip, 'data-filled', i < (left?.counts_down ? all - given : given)),
       );
       setShown(meter, !!bar);
       setClass(meter, 'over', given > all);
@@ -84,6 +90,7 @@ export function createDock(i18n) {
       }
       setAttr(send, 'class', `button button-${is_link ? 'quiet' : 'act'}`);
       setAttr(next, 'class', `button button-${is_link ? 'act' : 'quiet'}`);
+      setClass(send, 'unfinished', !!is_unfinished && !hurried && !is_link);
       setShown(send, !sent && (!steps.next || !!steps.early));
       setText(send, (steps.next && steps.early) || steps.send || i18n.t(verb));
       setShown(links, !sent);

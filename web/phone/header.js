@@ -1,9 +1,11 @@
-// The header: the participant's group or the workshop's title, the timer and the language.
+// The header: the participant's group or the workshop's title, the timer and the language. Where the question is also the title, a bar
+// would be empty, so the header has none: its buttons stand beside the question, and a ballot's timer beside Submit.
 
 import { el, keyed, setAttr, setClass, setShown, setText, setWords } from '../shared/dom.js';
 import { nameTab } from '../shared/tab.js';
 import { groupIn } from './group-view.js';
 import { tablet } from './identity.js';
+import { ballotForm } from './keep_still.js';
 import { menuOf, wordsOfLanguage } from './language.js';
 import { i18n, place } from './page.js';
 import { iconElement } from './paper.js';
@@ -52,6 +54,12 @@ export function createHeader({ setLang, changeGroup }) {
         left = session && item && timeLeft(item, session.now());
       setWords(title, i18n.pick(workshop?.title ?? i18n.t('sawt')));
       setShown(title, !group && title.textContent !== document.querySelector('h1')?.textContent);
+      const in_dock = ballotForm()?.querySelector('.left'),
+        is_title_asked = title.textContent === document.querySelector('.question h1')?.textContent,
+        is_bare = is_title_asked && !group && (left === null || !!in_dock);
+      setClass(root, 'head-bare', is_bare);
+      const neighbour = is_bare && in_dock ? in_dock : sample;
+      if (time.parentNode !== neighbour.parentNode) neighbour.after(time);
       setText(sample, i18n.t(workshop?.rehearsal ? 'rehearsal' : 'sample'));
       setShown(sample, !!workshop?.sample);
       setClass(root, 'head-with-sample', !!workshop?.sample);

@@ -4,17 +4,23 @@
 /** @returns {Element|null} the ballot form that is being filled in */
 export const ballotForm = () => document.querySelector('[data-paper]:not([data-sent])');
 
+/** The line about live results comes and goes inside the form, above its options. @param {Element|null} form */
+const liveLineHeight = (form) => form?.querySelector('[data-notice="live"]')?.getBoundingClientRect().height ?? 0;
+
 /** @param {HTMLElement} main @param {() => void} update */
 export function keepStill(main, update) {
   const form = ballotForm(),
-    top = form?.getBoundingClientRect().top ?? 0;
+    top = form?.getBoundingClientRect().top ?? 0,
+    line_before = liveLineHeight(form);
   update();
   if (!form || form !== ballotForm()) {
     main.style.paddingBlockStart = '';
     document.body.style.minBlockSize = '';
     return;
   }
-  const shift = form.getBoundingClientRect().top - top;
+  const line_now = liveLineHeight(form),
+    line_shift = line_before && line_now ? 0 : line_now - line_before,
+    shift = form.getBoundingClientRect().top - top + line_shift;
   if (Math.abs(shift) < 1) return;
   // The page scrolls by the same distance. Where it cannot scroll that far, it gets empty space at that end.
   const offset = scrollY + shift - (parseFloat(main.style.paddingBlockStart) || 0);

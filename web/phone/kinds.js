@@ -11,7 +11,7 @@ import { choice } from './choice.js';
 /** @typedef {import('../shared/wire.js').Tally} Tally */
 /** @typedef {[key: string, args?: Args]} Saying words of the page, with what goes into them */
 /** @typedef {{ballot: Ballot, limit?: Saying, note?: Saying, said?: string}} Touched a ballot after one touch; `limit`: why it changed nothing; `note`: why it changed less than was asked; `said`: for screen readers */
-/** @typedef {{text: string, given?: number, all?: number, bar?: boolean, act?: {text: string, name: string, change: (ballot: Ballot, item: Item) => Touched}}} Left what stays in sight at the thumb, drawn as dots or a bar where it has an end; `act` is a button that helps with it */
+/** @typedef {{text: string, given?: number, all?: number, bar?: boolean, counts_down?: boolean, act?: {text: string, name: string, change: (ballot: Ballot, item: Item) => Touched}}} Left what stays in sight at the thumb, drawn as dots or a bar where it has an end; with `counts_down`, the filled dots are those that are left; `act` is a button that helps with it */
 /** @typedef {{id: string, number?: number, text: import('../shared/dom.js').Words, mark?: string}} Line one line of the slip; `number` is a rank */
 /** @typedef {{ballot: Ballot|null, tally: Tally|null}} Former what I and the room said in the round before */
 /**

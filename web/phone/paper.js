@@ -10,6 +10,8 @@ import { shownOptions } from './order.js';
 /** @typedef {import('./kinds.js').Ballot} Ballot */
 /** @typedef {{option: import('./kinds.js').Option, number: number}} Row */
 
+const LONG_TEXT = 64; // characters: more would take four lines beside a stepper
+
 /**
  * @param {I18n} i18n @param {'ol'|'div'} tag @param {(id: string) => Element} create
  * @param {(node: Element, row: Row, item: Item, ballot: Ballot, former: import('./kinds.js').Former) => boolean} show true marks it as mine
@@ -64,6 +66,7 @@ export function showText(i18n, node, { option, number }) {
   setWords(name, i18n.pick(option.text));
   setWords(detail, i18n.pick(more));
   setShown(detail, !!more);
+  setAttr(node, 'data-long', i18n.pick(option.text).text.length + i18n.pick(more).text.length > LONG_TEXT);
 }
 
 export function badgeElement() {

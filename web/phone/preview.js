@@ -3,7 +3,6 @@
 import { words } from '#words/core+phone';
 import { words as question_words } from '#words/phone/questions';
 import { applyAccent } from '../shared/accent.js';
-import { showsEachBallot } from '../shared/batches.js';
 import { createCatalogueLoader } from '../shared/catalogue_loader.js';
 import { el } from '../shared/dom.js';
 import { createI18n } from '../shared/i18n.js';
@@ -87,14 +86,12 @@ export function showPhone(page, { item, workshop, lang }) {
     refresh() {},
     kindOf: () => kind,
     late,
-    session: { storage: openStorage('', null), code: workshop?.code, heard: true },
+    session: { storage: openStorage('', null), code: workshop?.code, heard: true, state: { workshop } },
   };
   context.session.storage.set('seed', item.id);
   if (item.kind === 'vote' && kind !== sheets.kindOf()) {
-    const view = createBallotView(context, item);
+    const view = createBallotView(context, { secrecy: 'pseudonymous', ...item, revealed: item.results === 'live' });
     view.update(kind.fitting(item, {}), { ballot: null, tally: null }, {});
-    if (showsEachBallot({ workshop }, { secrecy: 'pseudonymous', ...item, revealed: item.results === 'live' }))
-      view.dock.links.after(el('p', { class: 'rule' }, i18n.t('live_notice')));
     main.append(view.root);
   } else {
     const view = { vote: sheets.createTableView, swot: createSwotView, slide: createSlideView }[item.kind](context);

@@ -1,7 +1,6 @@
 // A vote on the phone: a ballot (ballot-view.js) that can be sent. Then the slip takes the paper's place until the voter takes it up
 // again.
 
-import { showsEachBallot } from '../shared/batches.js';
 import { el, setAttr, setClass, setShown, setText, setVar } from '../shared/dom.js';
 import { turnoutText } from '../shared/turnout_text.js';
 import { tallyOf } from '../shared/store.js';
@@ -41,7 +40,6 @@ export function createVoteView(context, voting, item) {
     questions = { send: '', abstain: '', keep: '' };
   const memory = el('p', { class: 'notice', 'data-notice': 'memory' }),
     repeated = el('p', { class: 'notice', 'data-notice': 'repeated' }),
-    live = el('p', { class: 'rule', 'data-notice': 'live' }),
     coming = el('p', { class: 'soft' }),
     again = buttonElement('reload');
   const slip = createSlip(i18n, kindOf),
@@ -64,7 +62,8 @@ export function createVoteView(context, voting, item) {
     change = buttonElement('change'),
     retry = buttonElement('retry'),
     until_close = el('p', { class: 'small soft until' });
-  root.prepend(slip.root, repeated);
+  root.prepend(slip.root);
+  root.querySelector('.question')?.after(repeated);
   if (!session.storage.durable) place.before(memory);
   if (!place.firstChild) place.append(coming, again);
   place.after(progress, so_far, until_close);
@@ -72,7 +71,6 @@ export function createVoteView(context, voting, item) {
   dock.inner.querySelector('.left')?.after(confirm);
   dock.inner.append(use_rest);
   dock.links.append(keep);
-  dock.links.after(live);
   slip.actions.append(retry, change);
 
   const actions = {
@@ -168,8 +166,6 @@ export function createVoteView(context, voting, item) {
       setText(repeated, why_again);
       setAttr(repeated, 'data-part', annulled ? 'annulled-ballot' : null);
       setShown(repeated, !!why_again && !standing.mine && !standing.pending);
-      setText(live, i18n.t('live_notice'));
-      setShown(live, !sent && showsEachBallot(state, now_item));
       setText(coming, i18n.t(late.troubled ? 'late_trouble' : 'late'));
       setShown(again, late.troubled);
       setText(again, i18n.t('reload'));

@@ -3,10 +3,10 @@
 import { el, setAttr } from '../../shared/dom.js';
 import { iconElement } from '../paper.js';
 
-export const PLUS = 'M6 12h12M12 6v12',
-  MINUS = 'M6 12h12';
+export const PLUS = 'M6 12h12M12 6v12';
+const MINUS = 'M6 12h12';
 
-/** A square button with an icon. @param {string} action @param {string} path of the icon @param {() => void} onclick */
+/** A round button with an icon. @param {string} action @param {string} path of the icon @param {() => void} onclick */
 export const stepButton = (action, path, onclick) =>
   el('button', { class: 'step', type: 'button', 'data-action': action, onclick }, iconElement(path));
 

@@ -4,8 +4,8 @@
 import { el, setAttr } from '../../../shared/dom.js';
 import { westernDigits } from '../../../shared/numbers.js';
 import { createStepper, showStepper } from '../../controls/stepper.js';
-import { createRows, linesOf, rowElement } from '../../paper.js';
-import { fittingPoints, pointsOf, stepLabels, withPoints, withSpeech } from './dots.js';
+import { createRows, linesOf } from '../../paper.js';
+import { createCard, fittingPoints, pointsOf, stepLabels, withPoints, withSpeech } from './dots.js';
 
 /** @typedef {import('../../kinds.js').Item} Item */
 /** @typedef {import('../../kinds.js').Ballot} Ballot */
@@ -108,7 +108,7 @@ export const allocation = {
             if (event.key === 'Enter') input.blur();
           },
         });
-        return rowElement(
+        return createCard(
           id,
           createStepper((way) => {
             input.blur(); // Safari leaves the focus in the field, which would then keep its old number

@@ -1,7 +1,7 @@
-// Points, given one by one: a tap on an option's card gives one, and its minus button takes one back.
+// Points, given one by one: an option's plus button or a tap on its text gives one, and its minus button takes one back.
 
-import { el, setText, setVar } from '../../../shared/dom.js';
-import { MINUS, PLUS, showStepper, stepButton } from '../../controls/stepper.js';
+import { setText } from '../../../shared/dom.js';
+import { createStepper, showStepper } from '../../controls/stepper.js';
 import { createRows, linesOf, rowElement } from '../../paper.js';
 
 /** @typedef {import('../../kinds.js').Item} Item */
@@ -56,15 +56,10 @@ export function withSpeech(i18n, kind, item, id, touched) {
   return { ...touched, said: `${line?.mark ?? i18n.number(0)}. ${kind.left(i18n, item, touched.ballot)?.text}` };
 }
 
-/** @param {string} id of the option @param {(step: 1|-1) => void} onStep */
-function createCard(id, onStep) {
-  const card = rowElement(
-    id,
-    stepButton('plus', PLUS, () => onStep(1)),
-    el('span', { class: 'num', 'data-points': '' }),
-    stepButton('minus', MINUS, () => onStep(-1)),
-  );
-  card.classList.add('dot-card');
+/** The row of every form with points. @param {string} id of the option @param {HTMLElement} stepper */
+export function createCard(id, stepper) {
+  const card = rowElement(id, stepper);
+  card.classList.add('point-card');
   return card;
 }
 
@@ -79,19 +74,14 @@ export const dots = {
         : null,
   rule(i18n, { params = {} }) {
     const { dots: all = 0, cap = Infinity, use_all } = params;
-    return [
-      i18n.t('rule_dots', { n: all }),
-      i18n.t('rule_tap'),
-      cap < all && i18n.t('rule_cap', { n: cap }),
-      use_all && i18n.t('rule_all'),
-    ]
+    return [i18n.t('rule_dots', { n: all }), cap < all && i18n.t('rule_cap', { n: cap }), use_all && i18n.t('rule_all')]
       .filter(Boolean)
       .join(' ');
   },
   left(i18n, item, ballot) {
     const all = item.params?.dots ?? 0,
       still = left(item, ballot);
-    return { text: i18n.t('left_points', { n: Math.max(0, still) }), given: all - still, all };
+    return { text: i18n.t('left_points', { n: Math.max(0, still) }), given: all - still, all, counts_down: true };
   },
   reminder(i18n, item, ballot) {
     const can_give = item.options?.some(({ id }) => !point(item, ballot, id, 1).limit);
@@ -106,14 +96,16 @@ export const dots = {
       i18n,
       'ol',
       (id) =>
-        createCard(id, (step) =>
-          hand.touch((ballot, now) => withSpeech(i18n, dots, now, id, point(now, ballot, id, step))),
+        createCard(
+          id,
+          createStepper((step) =>
+            hand.touch((ballot, now) => withSpeech(i18n, dots, now, id, point(now, ballot, id, step))),
+          ),
         ),
       (node, row, item, ballot) => {
         const given = pointsOf(ballot, row.option.id),
           count = /** @type {HTMLElement} */ (node.querySelector('[data-points]'));
         setText(count, i18n.number(given));
-        setVar(count, '--given', given);
         showStepper(node, {
           ...stepLabels(i18n, row),
           least: given === 0,

@@ -3,8 +3,8 @@
 
 import { el, setText } from '../../../shared/dom.js';
 import { createStepper, showStepper } from '../../controls/stepper.js';
-import { createRows, linesOf, rowElement } from '../../paper.js';
-import { fittingPoints, pointsOf, stepLabels, withPoints, withSpeech } from './dots.js';
+import { createRows, linesOf } from '../../paper.js';
+import { createCard, fittingPoints, pointsOf, stepLabels, withPoints, withSpeech } from './dots.js';
 
 /** @typedef {import('../../kinds.js').Item} Item */
 /** @typedef {import('../../kinds.js').Ballot} Ballot */
@@ -54,7 +54,7 @@ export const quadratic = {
       i18n,
       'ol',
       (id) => {
-        const row = rowElement(
+        const row = createCard(
           id,
           createStepper((way) =>
             hand.touch((ballot, item) => withSpeech(i18n, quadratic, item, id, vote(item, ballot, id, way))),

@@ -238,7 +238,7 @@ export function createWriting(context, keeper, stop) {
         String,
         () => el('i'),
         (pip, one, i) => {
-          setAttr(pip, 'data-given', !!keeper.projects[project]?.[one]);
+          setAttr(pip, 'data-filled', !!keeper.projects[project]?.[one]);
           setAttr(pip, 'data-now', i === step);
         },
       );
