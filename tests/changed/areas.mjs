@@ -10,7 +10,7 @@ export const SUBJECTS = {
     chart_space documented_hooks moving_on paper_ballots presenting project_grid reasons_and_numbers refusal_causes remote_qr sample vote_again wall`,
   plan: 'console_follow_up plan plan_choices plan_mode plan_review project_grid stage_follow_up',
   phone: `audience_questions ballot_encryption card_voting category_board closing_by_hand killed kinds languages links main_job meaning
-    networks own_ways partly_told parts phone_ballot phone_drafts phone_following phone_forms reasons_and_numbers receipts secrecy slide_images
+    networks own_ways partly_told parts phone_ballot phone_drafts phone_following phone_forms phone_reminder reasons_and_numbers receipts secrecy slide_images
     documented_hooks survey_answering table_writing tablet voting writing`,
   projector: `audience_questions category_board chart_images charts counting_up gliding ideas live_results main_job meaning
     documented_hooks pairs partly_told pictures plan reasons_and_numbers slide_images stage_follow_up stage_text tables templates wall`,

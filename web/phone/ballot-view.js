@@ -40,6 +40,7 @@ export function createBallotView(context, item) {
   /** Why nothing happened; nothing takes that away. @param {import('./kinds.js').Saying} [saying] */
   function answer(saying) {
     hint = saying;
+    view.used_at = Date.now();
     context.refresh();
     if (hint) say(i18n.t(...hint));
   }
@@ -66,6 +67,8 @@ export function createBallotView(context, item) {
     item,
     answer,
     anew,
+    /** When the voter last did something on the form, by the phone's clock. */
+    used_at: Date.now(),
     touched() {},
     /** @param {Ballot} draft @param {import('./kinds.js').Former} former @param {Parameters<typeof dock.update>[3]} how */
     update(draft, former, how) {

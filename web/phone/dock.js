@@ -18,6 +18,7 @@ export const buttonElement = (action, look = '') =>
  * @property {boolean} [is_unfinished] something is missing or left to give, so Submit does not invite a tap yet
  * @property {string} [verb] the key of the Submit button's text
  * @property {string} [status] shown beside the main button of a form that has nothing to count
+ * @property {boolean} [reminds] the ballot lies idle and unsent, so the status and Submit stand out in every form
  */
 
 /** @param {import('../shared/i18n.js').I18n} i18n */
@@ -26,7 +27,8 @@ export function createDock(i18n) {
     pips = el('span', { class: 'pips', 'aria-hidden': 'true' }),
     fill = el('i'),
     meter = el('span', { class: 'meter', 'aria-hidden': 'true' }, fill),
-    left_line = el('div', { class: 'left' }, left_text, pips, meter),
+    reminder = el('strong', { class: 'reminder' }),
+    left_line = el('div', { class: 'left' }, reminder, left_text, pips, meter),
     hint_line = el('p', { class: 'hint' });
   const [act, back, abstain] = ['', 'back', 'abstain'].map((action) => buttonElement(action, 'button-quiet')),
     next = buttonElement('next', 'button-act'),
@@ -47,17 +49,21 @@ export function createDock(i18n) {
       left,
       steps,
       touch,
-      { sent, hurried, is_unfinished, hint = '', strong = false, verb = 'send', status = '' },
+      { sent, hurried, is_unfinished, reminds, hint = '', strong = false, verb = 'send', status = '' },
     ) {
-      const { all = 0, given = 0, text = status } = left ?? {},
+      const { all = 0, given = 0, text = reminds ? '' : status } = left ?? {},
+        has_reminder = !!reminds && !!status,
         bar = left?.bar || all > PIPS,
         is_link = !!steps.next && !hurried;
       setShown(hint_line, !sent && !!hint);
       setClass(hint_line, 'hint-strong', strong);
       setText(hint_line, hint);
-      setShown(left_line, !sent && !!text && !steps.back && !(hurried && steps.next));
+      setShown(left_line, !sent && (has_reminder || (!!text && !steps.back && !(hurried && steps.next))));
+      setShown(reminder, has_reminder);
+      setText(reminder, status);
+      setShown(left_text, !!text);
       setText(left_text, text);
-      setShown(pips, all > 0 && !bar);
+      setShown(pips, all > 0 && !bar && !has_reminder);
       keyed(
         pips,
         [...Array(bar ? 0 : all).keys()],
@@ -65,7 +71,7 @@ export function createDock(i18n) {
         () => el('i'),
         (pip, i) => setAttr(pip, 'data-filled', i < (left?.counts_down ? all - given : given)),
       );
-      setShown(meter, !!bar);
+      setShown(meter, !!bar && !has_reminder);
       setClass(meter, 'over', given > all);
       setVar(fill, '--v', Math.min(1, given / (all || 1)).toFixed(3));
 
@@ -90,7 +96,8 @@ export function createDock(i18n) {
       }
       setAttr(send, 'class', `button button-${is_link ? 'quiet' : 'act'}`);
       setAttr(next, 'class', `button button-${is_link ? 'act' : 'quiet'}`);
-      setClass(send, 'unfinished', !!is_unfinished && !hurried && !is_link);
+      setClass(send, 'unfinished', !!is_unfinished && !hurried && !reminds && !is_link);
+      setClass(send, 'awaited', !!reminds && !is_link);
       setShown(send, !sent && (!steps.next || !!steps.early));
       setText(send, (steps.next && steps.early) || steps.send || i18n.t(verb));
       setShown(links, !sent);

@@ -25,6 +25,7 @@ const REST_MS = 400; // the second half of a double tap must not press what has 
 const GROW_MS = 4000; // a ballot that grows is sent after a pause of this length, or after so many touches
 const GROW_TOUCHES = 3;
 const RETRY_MS = 10000;
+const IDLE_MS = 10000; // an unsent ballot that has not been touched for so long may have been forgotten
 
 /** @param {import('./phone.js').Context} context @param {Voting} voting @param {Item} item */
 export function createVoteView(context, voting, item) {
@@ -34,6 +35,7 @@ export function createVoteView(context, voting, item) {
   let sent_ballot = /** @type {import('./kinds.js').Ballot|undefined} */ (undefined),
     grown = 0,
     growing = 0;
+  let was_reminded = false; // aloud, of this ballot
   /** The action that was tapped and would lose something, while the page asks about it. */
   let asking = /** @type {Action|''} */ (''),
     /** What each action asks first; empty if it loses nothing. */
@@ -129,6 +131,7 @@ export function createVoteView(context, voting, item) {
       return /** @type {HTMLElement|null} */ (root.querySelector(field))?.focus();
     }
     clearTimeout(growing);
+    was_reminded = false;
     ballot.anew();
     scrollTo(0, 0);
     return rest();
@@ -208,6 +211,11 @@ export function createVoteView(context, voting, item) {
           : standing.mine && kind?.growing
             ? kind.growing(i18n, standing.mine.ballot)
             : i18n.t('changing');
+      const is_unsent = !sent && standing.touched && !(standing.grows && standing.pending),
+        reminds = is_unsent && !warning && local - ballot.used_at >= IDLE_MS,
+        status = standing.touched && !warning && (!changes || reminds) ? i18n.t('unsent') : '';
+      if (reminds && !was_reminded) context.say(status);
+      was_reminded ||= reminds;
       ballot.update(
         standing.draft,
         { ballot: voting.former(now_item, round - 1), tally: tallyOf(state, now_item.id, round - 1) },
@@ -217,7 +225,8 @@ export function createVoteView(context, voting, item) {
           hint: warning || time_up || earlier,
           strong: !!warning,
           verb: changes ? 'send_change' : 'send',
-          status: standing.touched && !warning && !changes ? i18n.t('unsent') : '',
+          status,
+          reminds,
         },
       );
       late.get('thread')?.mark(place, context, now_item);
