@@ -27,6 +27,7 @@ function readResult(root, { verdict, turnout, rows }) {
     has_figures: shown.length > 0,
     counts: Object.fromEntries(shown.map(({ dataset }) => [dataset.option, Number(dataset.count)])),
     marked: shown.flatMap((row) => (row.hasAttribute('data-lead') ? row.dataset.option : [])).sort(),
+    tagged: shown.flatMap((row) => (row.querySelector('.tie-tag') ? row.dataset.option : [])).sort(),
     verdict: textsOf(root, verdict).join('. '),
     tone: root.querySelectorAll(verdict).find(visibleText)?.dataset.tone,
     voted: Number(/^Voted: (\d+)/.exec(textOf(root, turnout))?.[1]),

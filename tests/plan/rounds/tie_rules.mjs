@@ -40,13 +40,14 @@ export function expectedPriorities(state, vote, round, steps) {
 
 /** @param {object} outcome from `expectedPriorities` @param {Record<string, object>} screens the readings that show its figures, by name */
 export function* tieScreenRules({ points, adopted, tied, is_widened }, screens) {
-  for (const [name, { counts, marked, verdict }] of Object.entries(screens)) {
+  for (const [name, { counts, marked, tagged, verdict }] of Object.entries(screens)) {
     if (!isDeepStrictEqual(counts, points))
       yield `the ${name} shows the points that were given, however a tie is settled`;
     if (String(marked) !== String(adopted)) yield `the ${name} marks the adopted options, and no tied one`;
     if (/are tied/.test(verdict) !== tied.length > 0)
       yield `the ${name} says that options are tied until that is settled`;
     if (is_widened && /broke|runoff/.test(verdict)) yield `the ${name} names no winner of a tie after Adopt both`;
+    if (is_widened && tagged.length > 0) yield `the ${name} tags no option as tied after Adopt both`;
     const number = /(\d+) options? adopted/.exec(verdict)?.[1];
     if (number && Number(number) !== adopted.length) yield `the ${name} counts the adopted options`;
   }

@@ -55,7 +55,10 @@ export const solidFillOf = (told, id) => SOLID_FILLS[told.row(id).colour];
 export function tieOf(told, id) {
   const { decision } = told.result;
   if (outcomeOf(told, id) === 'undecided') return undefined;
-  if (outcomeOf(told, id) === 'tied' || decision?.tie_break?.among.includes(id)) return 'tie';
+  if (outcomeOf(told, id) === 'tied') return 'tie';
+  const among = decision?.tie_break?.among ?? [];
+  // The tag explains why equal options fared differently, and after Adopt both they did not.
+  if (among.includes(id)) return among.every((each) => told.adopted.has(each)) ? undefined : 'tie';
   if (decision?.runoffs?.[0].among.includes(id)) return decision.options?.includes(id) ? 'won_runoff' : 'lost_runoff';
   const lost = decision?.ties?.find(({ option }) => option === id);
   return lost && (lost.by === 'order' ? 'tie_by_order' : 'tie_by_rounds');

@@ -225,6 +225,22 @@ test('all options have one colour while voting is open, and colour means the out
   );
 });
 
+test('a settled tie keeps its tags only while some of its options lost', () => {
+  const tags = (options, more) => {
+    const tie_break = { among: ['S', 'M'], options, places: 1 },
+      settled = tally({ is: 'adopted', options: ['L', ...options], tie_break, ...more }),
+      told = tell({ item: item(), tally: settled, final: true }, i18n);
+    return ['S', 'M'].map((id) => tieOf(told, id));
+  };
+  assert.deepEqual(tags(['S']), ['tie', 'tie']);
+  assert.deepEqual(tags(['S', 'M']), [undefined, undefined]);
+  assert.deepEqual(
+    tags(['S', 'M'], { runoffs: [{ among: ['S', 'M'] }] }),
+    [undefined, undefined],
+    'nobody won a runoff',
+  );
+});
+
 test('a final result builds from last to first, and a live one appears at once', () => {
   const delays = (final) => [0, 1, 2].map((at) => revealDelay(final, at, 3));
   assert.deepEqual(
