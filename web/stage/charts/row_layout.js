@@ -22,9 +22,12 @@ export const heightOf = (lines, size) => (lines * LINE_HEIGHT + PADDING) * size;
 /** How many lines a row of this height holds; at least one. @param {number} height @param {number} size */
 export const linesWithin = (height, size) => Math.max(1, Math.floor((height / size - PADDING) / LINE_HEIGHT));
 const sum = (/** @type {number[]} */ values) => values.reduce((total, value) => total + value, 0);
+/** Every row as high as the highest. @param {number[]} heights */
+const evened = (heights) => Array(heights.length).fill(Math.max(...heights));
 
 /**
- * One page if the labels can be 32 pixels or more, and otherwise as few pages as possible.
+ * One page if the labels can be 32 pixels or more, and otherwise as few pages as possible. The label column is widened if that
+ * lets all rows be equally high.
  * @param {string[]} labels in the order shown
  * @param {object} space
  * @param {number} space.height
@@ -54,7 +57,11 @@ export function fitRows(labels, { height, widths, size_max = Infinity, full_page
     const pagesIn = (/** @type {number[]} */ heights) =>
       full_pages ? heights.map((_, at) => heights.slice(at, at + per_page)) : pagesOf(heights, per_page);
     const found = preferred.find(({ heights }) => pagesIn(heights).every((page) => sum(page) <= height));
-    if (found) return { ...found.fit, per_page };
+    if (!found) continue;
+    const even = [found, ...candidates.filter(({ fit }) => fit.size === found.fit.size)].find(({ heights }) =>
+      pagesIn(heights).every((page) => sum(evened(page)) <= height),
+    );
+    return { ...(even ?? found).fit, per_page };
   }
   return {
     ...(preferred.find(({ heights }) => Math.max(...heights) <= height) ?? candidates[candidates.length - 1]).fit,
@@ -63,16 +70,19 @@ export function fitRows(labels, { height, widths, size_max = Infinity, full_page
 }
 
 /**
- * Spreads one page of rows over the height.
+ * Spreads one page of rows over the height. They are equally high if there is room for that.
  * @param {{lines: number, divided: boolean}[]} rows `divided`: a line is drawn above it @param {number} size @param {number} height
  * @returns {{y: number, height: number}[]} `y` is the middle of the row
  */
 export function placeRows(rows, size, height) {
-  const needed = sum(rows.map(({ lines, divided }) => heightOf(lines, size) + (divided ? DIVIDER_HEIGHT : 0))),
+  const dividers = rows.filter(({ divided }) => divided).length * DIVIDER_HEIGHT,
+    least = rows.map(({ lines }) => heightOf(lines, size)),
+    heights = sum(evened(least)) + dividers <= height ? evened(least) : least,
+    needed = sum(heights) + dividers,
     extra = Math.min(SPACING_MAX * size, (height - needed) / rows.length);
   let top = (height - needed - extra * rows.length) / 2;
-  return rows.map(({ lines, divided }) => {
-    const own = heightOf(lines, size) + extra;
+  return rows.map(({ divided }, at) => {
+    const own = heights[at] + extra;
     top += own + (divided ? DIVIDER_HEIGHT : 0);
     return { y: top - own / 2, height: own };
   });

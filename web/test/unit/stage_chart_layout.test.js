@@ -48,6 +48,29 @@ test('rows never overflow their page, and labels are never smaller than 32 pixel
       }
 });
 
+/** The type size, the rows on a page and their different heights. */
+function laidOut(labels, height) {
+  const fit = fitRows(labels, { height, widths: () => [690, 960] }, measure),
+    rows = labels.map((text) => ({ lines: linesOf(text, fit, measure).length, divided: false })),
+    heights = new Set(placeRows(rows, fit.size, height).map((place) => place.height));
+  return { size: fit.size, per_page: fit.per_page, width: fit.label_width, heights: heights.size };
+}
+
+test('rows are equally high where there is room, although one label has two lines', () => {
+  const labels = ['word '.repeat(9), 'Short', 'Short', 'Short'];
+  assert.deepEqual(laidOut(labels, 720), { size: 54, per_page: 4, width: 690, heights: 1 });
+});
+
+test('the label column is widened if that makes the rows even', () => {
+  const labels = ['word '.repeat(8), ...many(8, () => 'Short')];
+  assert.deepEqual(laidOut(labels, 720), { size: 48, per_page: 9, width: 960, heights: 1 });
+});
+
+test('even rows cost neither type size nor a page', () => {
+  const labels = ['word '.repeat(14), ...many(11, () => 'Short')];
+  assert.deepEqual(laidOut(labels, 720), { size: 34, per_page: 12, width: 690, heights: 2 });
+});
+
 test('a heat map has twelve options and seven groups on one page, and every cell on some page', () => {
   const heads = (count) => many(count + 1, () => ({ name: 'Raw material suppliers', width: 100 }));
   assert.equal(
