@@ -2,6 +2,7 @@
 
 import { applyAccent } from '../shared/accent.js';
 import { seriesOf } from '../shared/palette.js';
+import { leaderColours } from './charts/leader_colours.js';
 
 let applied = '';
 
@@ -13,6 +14,9 @@ export function applyTheme(root, theme, accent) {
   applyAccent(root, accent, theme);
   const series = seriesOf(theme, accent);
   series.forEach((colour, at) => root.style.setProperty(`--series-${at}`, colour));
+  const { leading, trailing } = leaderColours(theme, series[0]);
+  root.style.setProperty('--bar-leading', leading);
+  root.style.setProperty('--bar-trailing', trailing);
   // On a dark background the charts' accent is bright enough for text, and more vivid than the pages' usual one.
   if (accent && theme !== 'light') root.style.setProperty('--act', series[0]);
 }

@@ -45,8 +45,32 @@ const FILLS = { accent: 'var(--series-0)', against: 'var(--against)', tied: 'url
 /** A point or a slice is too small for stripes, and carries light text. */
 const SOLID_FILLS = { ...FILLS, tied: 'var(--kept)', muted: 'var(--line-strong)' };
 
+/**
+ * Whether this is an open vote on priorities. Without a recorded role, a vote with several seats is taken for one. A budget or a
+ * committee has the chart model's own colours for what would be selected.
+ * @param {Told} told
+ */
+function showsLeaders({ item, params, final }) {
+  const is_priorities = item.role ? item.role === 'priorities' : (params.seats ?? 1) > 1;
+  return !final && is_priorities && !!item.decides && !['budget', 'committee'].includes(item.form?.result ?? '');
+}
+
+/** Whether an option would be adopted now, without a tie for the last place. @param {Told} told @param {string} id */
+function isLeading({ result, params }, id) {
+  let places = params.seats ?? 1;
+  for (const tier of result.ranking) {
+    const ids = [tier].flat();
+    places -= ids.length;
+    if (ids.includes(id)) return places >= 0;
+  }
+  return false;
+}
+
 /** @param {Told} told @param {string} id */
-export const fillOf = (told, id) => FILLS[told.row(id).colour];
+export function fillOf(told, id) {
+  if (!showsLeaders(told)) return FILLS[told.row(id).colour];
+  return isLeading(told, id) ? 'var(--bar-leading)' : 'var(--bar-trailing)';
+}
 
 /** @param {Told} told @param {string} id */
 export const solidFillOf = (told, id) => SOLID_FILLS[told.row(id).colour];

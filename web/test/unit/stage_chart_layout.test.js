@@ -6,6 +6,7 @@ import { test } from 'node:test';
 import { contrast } from '../../shared/accent.js';
 import { sizeWords } from '../../stage/charts/cloud_layout.js';
 import { layoutHeatMap } from '../../stage/charts/heat_map_layout.js';
+import { leaderColours } from '../../stage/charts/leader_colours.js';
 import { fitRows, linesOf, placeRows } from '../../stage/charts/row_layout.js';
 import { directionOf, wrap } from '../../stage/charts/text_layout.js';
 import { distance, seriesOf } from '../../shared/palette.js';
@@ -105,14 +106,17 @@ test('a cloud shrinks as words arrive, and leaves out only the rarest', () => {
   assert.ok(long.width < box.width && long.text.endsWith('…'));
 });
 
+const levels = ['00', '66', 'bb', 'ff'];
+const accents = levels.flatMap((red) => levels.flatMap((green) => levels.map((blue) => `#${red}${green}${blue}`)));
+/** Each theme with its background, and the contrast that a bar needs on it. */
+const THEMES = [
+  ['light', '#faf8f4', 3],
+  ['dark', '#0e1519', 3],
+  ['contrast', '#000000', 7],
+];
+
 test('with any accent, the colours stand out from the background and colour-blind viewers can tell them apart', () => {
-  const levels = ['00', '66', 'bb', 'ff'],
-    accents = levels.flatMap((red) => levels.flatMap((green) => levels.map((blue) => `#${red}${green}${blue}`)));
-  for (const [theme, ground, ratio] of [
-    ['light', '#faf8f4', 3],
-    ['dark', '#0e1519', 3],
-    ['contrast', '#000000', 7],
-  ])
+  for (const [theme, ground, ratio] of THEMES)
     for (const accent of [undefined, ...accents]) {
       const series = seriesOf(theme, accent);
       for (const [at, colour] of series.entries()) {
@@ -123,4 +127,16 @@ test('with any accent, the colours stand out from the background and colour-blin
     }
   assert.equal(seriesOf('light', '#7a1f3d')[0], '#7a1f3d');
   assert.ok(distance('#c0392b', '#5f7a1f') < 0.05, 'the measure knows that red and green can look alike');
+});
+
+test('with any accent, trailing bars stand out from the background, and leading ones twice as much', () => {
+  for (const [theme, ground, ratio] of THEMES)
+    for (const accent of [undefined, ...accents]) {
+      const { leading, trailing } = leaderColours(theme, seriesOf(theme, accent)[0]),
+        name = `${leading} and ${trailing} on ${theme}, accent ${accent}`;
+      assert.ok(contrast(trailing, ground) >= ratio, name);
+      assert.ok(contrast(leading, ground) >= 2 * contrast(trailing, ground), name);
+      assert.ok(distance(leading, trailing) >= 0.1, name);
+    }
+  assert.equal(leaderColours('light', '#7a1f3d').leading, '#7a1f3d', 'a strong accent is used as given');
 });

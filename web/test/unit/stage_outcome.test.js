@@ -212,7 +212,7 @@ test('the verdict names a single winner, and counts the options where there are 
   assert.match(bare(sentenceOf(scene({ tally: tied }), {}, i18n)), /School, Mill/, 'a screen reader gets the names');
 });
 
-test('all options have one colour while voting is open, and colour means the outcome after the close', () => {
+test('the options of a decision have one colour while voting is open, and colour means the outcome after the close', () => {
   const each = (final, read) => ['L', 'S', 'M'].map((id) => read(tell({ item: item(), tally: tied, final }, i18n), id));
   assert.deepEqual(each(false, fillOf), ['var(--series-0)', 'var(--series-0)', 'var(--series-0)']);
   assert.deepEqual(each(true, fillOf), ['var(--series-0)', 'url(#tied)', 'url(#tied)']);
@@ -223,6 +223,26 @@ test('all options have one colour while voting is open, and colour means the out
     each(true, (told, id) => told.row(id).rank),
     [1, 2, 2],
   );
+});
+
+test('the leaders of an open vote on priorities have the stronger colour, except those tied for the last place', () => {
+  const [strong, soft, plain] = ['var(--bar-leading)', 'var(--bar-trailing)', 'var(--series-0)'];
+  const fills = (ranking, seats, more = {}, final = false) => {
+    const vote = item({ form: forms.dots, role: 'priorities', decides: true, params: { seats }, ...more }),
+      told = tell({ item: vote, tally: tally({ is: 'adopted', options: ['L', 'M'] }, { ranking }), final }, i18n);
+    assert.equal(outcomeOf(told, 'L'), final ? 'adopted' : 'undecided', 'a leader is not yet adopted');
+    return ['L', 'S', 'M'].map((id) => fillOf(told, id));
+  };
+  assert.deepEqual(fills(['M', 'L', 'S'], 2), [strong, soft, strong]);
+  assert.deepEqual(fills([['L', 'M'], 'S'], 2), [strong, soft, strong], 'both have a place');
+  assert.deepEqual(fills(['M', ['L', 'S']], 2), [soft, soft, strong]);
+  assert.deepEqual(fills([['L', 'S', 'M']], 2), [soft, soft, soft]);
+  assert.deepEqual(fills(['M', 'L', 'S'], 1), [soft, soft, strong]);
+  assert.deepEqual(fills(['M', 'L', 'S'], 2, { role: undefined }), [strong, soft, strong]);
+  assert.deepEqual(fills(['M', 'L', 'S'], 2, { role: 'election' }), [plain, plain, plain]);
+  assert.deepEqual(fills(['M', 'L', 'S'], 2, { decides: false }), [plain, plain, plain]);
+  assert.deepEqual(fills(['M', 'L', 'S'], 2, { form: forms.seq_pav }), [plain, 'var(--bar-muted)', 'var(--bar-muted)']);
+  assert.deepEqual(fills(['M', 'L', 'S'], 2, {}, true), [plain, 'var(--bar-muted)', plain]);
 });
 
 test('a settled tie keeps its tags only while some of its options lost', () => {
