@@ -70,14 +70,15 @@ inEachEngine(
       const people = await voters(
         t,
         running,
-        Array.from({ length: 21 }, (_, at) => agenda.groups[at % 7].id),
+        Array.from({ length: 23 }, (_, at) => agenda.groups[at % 7].id),
       );
       await desk.opens('priorities');
+      // The first option gets five ballots, which fill the scale of the open vote.
       for (const [at, voter] of people.entries()) {
-        voter.cast('priorities', { points: { [item.options[at % 10].id]: 3 } });
+        voter.cast('priorities', { points: { [item.options[at < 20 ? at % 10 : 0].id]: 3 } });
         if (at === 0) await stage.sees('the first vote shows', () => !!document.querySelector('.row[data-count="3"]'));
       }
-      await stage.sees('the last vote shows', () => !!document.querySelector('.row[data-count="9"]'));
+      await stage.sees('the last vote shows', () => !!document.querySelector('.row[data-count="15"]'));
       await stage.seesLanguage('en');
       for (const lang of ['en', 'ar']) {
         if (lang === 'ar') await desk.closes();

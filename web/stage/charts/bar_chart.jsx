@@ -6,7 +6,8 @@ import { useProjector } from '../context.js';
 import { memo } from '../memo.js';
 import { Chart, Glide, Grow, Invitation, Text } from './chart.jsx';
 import { Legend, layoutLegend } from './legend.jsx';
-import { fillOf, lengthOf, majorityOf } from './options.js';
+import { liveScaleEnd } from './live_scale.js';
+import { fillOf, lengthOf, lengthOfValue, majorityOf } from './options.js';
 import { PagedRows, rowsOf } from './rows.jsx';
 import { WEIGHT } from './text_layout.js';
 import { ValueLabel, layoutParts, noteParts, outcomeParts, scoreParts } from './value_label.jsx';
@@ -78,6 +79,12 @@ function notesOf(told, id) {
 /** @param {Told} before @param {string} id @returns {Part} */
 const previousPart = (before, id) => ({ kind: 'before', text: `(${before.share(id) ?? before.figure(id)})` });
 
+/** The widest label of a bar that reaches the end of a live scale. @param {Told} told @param {number} end @returns {Part[]} */
+const fullBarParts = ({ i18n, chart }, end) => [
+  { kind: 'figure', text: i18n.number(end) },
+  ...noteParts(chart.base !== undefined && chart.unit !== 'points' ? [i18n.percent('100')] : []),
+];
+
 /** @param {ChartProps & {top?: {height: number, content: import('./chart.jsx').Children}}} props `top` is drawn under the legend */
 export function BarChart({ told, before, box, numbered, top }) {
   const { i18n, measure, code } = useProjector();
@@ -99,6 +106,12 @@ export function BarChart({ told, before, box, numbered, top }) {
       },
     ]),
   );
+  // Two rounds are compared by their shares, which do not grow.
+  const live_end = before ? null : liveScaleEnd(told),
+    room =
+      live_end === null
+        ? []
+        : [{ length: lengthOfValue(told, live_end), previous: 0, parts: fullBarParts(told, live_end) }];
   const all = [...bars.values()],
     low = Math.min(0, ...all.flatMap(({ length, previous }) => [length, previous]));
   const notes = [
@@ -113,9 +126,9 @@ export function BarChart({ told, before, box, numbered, top }) {
     y = legend.height + (top?.height ?? 0) + (majority === null ? 0 : THRESHOLD_HEIGHT);
   const widthOf = (/** @type {Part[]} */ parts, /** @type {number} */ size) => layoutParts(parts, size, measure).width;
 
-  /** The largest scale at which every bar and its value fit. @param {import('./rows.jsx').Track} track */
+  /** The largest scale at which every bar and its value fit, with the room to grow. @param {import('./rows.jsx').Track} track */
   function computeScale({ width, size }) {
-    const limits = all.map(({ length, previous, parts }) => {
+    const limits = [...all, ...room].map(({ length, previous, parts }) => {
       const end = Math.max(length, previous, majority ?? 0, chart.scale ? 1 : 0);
       return Math.max(STUB, width - LABEL_GAP - widthOf(parts, size)) / (end - low || 1e-9);
     });

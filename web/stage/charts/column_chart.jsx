@@ -5,7 +5,8 @@ import { toNumber } from '../../shared/numbers.js';
 import { useProjector } from '../context.js';
 import { Bar, LABEL_GAP, placeValue } from './bar_chart.jsx';
 import { Chart, Glide, Grow, Invitation, Text } from './chart.jsx';
-import { fillOf, lengthOf, majorityOf, outcomeOf, revealDelay, valueOf } from './options.js';
+import { liveScaleEnd } from './live_scale.js';
+import { fillOf, lengthOf, lengthOfValue, majorityOf, outcomeOf, revealDelay, valueOf } from './options.js';
 import { Picture } from './rows.jsx';
 import { LINE_HEIGHT, WEIGHT } from './text_layout.js';
 import { ValueLabel, layoutParts, outcomeParts, scoreParts } from './value_label.jsx';
@@ -37,8 +38,8 @@ export function ColumnChart({ told, box, labels }) {
     size = figure ?? FIGURE_SIZES[FIGURE_SIZES.length - 1],
     heightOf = (/** @type {string} */ id) => size + (outcomes(id).length > 0 ? OUTCOME_HEIGHT : 0),
     most = axis - 2 * LABEL_GAP - Math.max(...told.order.map(heightOf)),
-    factor =
-      most / (Math.max(majority ?? 0, told.chart.scale ? 1 : 0, ...told.order.map((id) => lengthOf(told, id))) || 1),
+    room = told.chart.scale ? 1 : lengthOfValue(told, liveScaleEnd(told) ?? 0),
+    factor = most / (Math.max(majority ?? 0, room, ...told.order.map((id) => lengthOf(told, id))) || 1),
     threshold = majority === null ? null : majority * factor;
 
   return (

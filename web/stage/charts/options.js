@@ -13,11 +13,11 @@ export function valueOf(told, id) {
   return isNumber(value) ? value : (told.result.scores[id] ?? 0);
 }
 
+/** A value as a share of the base, where there is one. @param {Told} told @param {Wire} value */
+export const lengthOfValue = ({ chart }, value) => toNumber(value) / (toNumber(chart.base ?? 1) || 1);
+
 /** As a share of the scale or the base where there is one, so that two rounds compare. @param {Told} told @param {string} id */
-export function lengthOf(told, id) {
-  const { scale, base } = told.chart;
-  return scale ? told.row(id).length : toNumber(valueOf(told, id)) / (toNumber(base ?? 1) || 1);
-}
+export const lengthOf = (told, id) => (told.chart.scale ? told.row(id).length : lengthOfValue(told, valueOf(told, id)));
 
 /** The required majority as a share of the base; null where there is none. @param {Told} told */
 export function majorityOf({ item, result: { decision, base, scores } }) {
