@@ -20,6 +20,9 @@ export const LABEL_GAP = 18;
 export const THRESHOLD_HEIGHT = 42;
 const STUB = 5; // the shortest bar of a value other than zero
 
+/** Without this, rounding errors would make an unchanged bar look changed. @param {number} length */
+const toTenth = (length) => Math.round(length * 10) / 10;
+
 export const Bar = memo(
   /**
    * The bar is as long as the whole track and slides out from behind the axis, so that growing needs no layout.
@@ -160,14 +163,15 @@ export function BarChart({ told, before, box, numbered, top }) {
           {(track, { id, thickness, delay_ms }) => {
             const { length, previous, parts } = /** @type {typeof all[0]} */ (bars.get(id)),
               { factor, zero, threshold } = scaleOf(track),
-              end = zero + Math.max(STUB, length * factor),
+              reach = toTenth(length * factor),
+              end = zero + Math.max(STUB, reach),
               main = before ? thickness * 0.72 : thickness,
               value = placeValue(end, widthOf(parts, track.size), threshold);
             return (
               <>
                 <g transform={`translate(${zero.toFixed(1)} 0)`}>
                   <Bar
-                    length={length * factor}
+                    length={reach}
                     most={track.width}
                     thickness={main}
                     y={(main - thickness) / 2}

@@ -114,6 +114,35 @@ const RowLabel = memo(
   },
 );
 
+const ChartRow = memo(
+  /**
+   * A tally renders only the rows whose figures or place it changes.
+   * @param {{
+   *   row: Row, lines: string[], fit: ReturnType<typeof useRowFit>, position: number, place: {y: number, height: number},
+   *   axis: number, delay_ms: number, children: Children,
+   * }} props `position`: from 1; `children` are drawn from the `axis`
+   */
+  function ChartRow({ row: { count, ...row }, lines, fit, position, place, axis, delay_ms, children }) {
+    return (
+      <Glide y={place.y}>
+        <g
+          class="row appear"
+          style={{ '--delay': `${delay_ms}ms` }}
+          data-option={row.repeated ? undefined : row.id}
+          data-repeated={row.repeated && row.id}
+          data-count={count}
+          data-position={position}
+          data-outcome={row.outcome}
+          data-lead={row.outcome === 'adopted' ? '' : undefined}
+        >
+          <RowLabel row={row} lines={lines} fit={fit} height={place.height} />
+          <g transform={`translate(${axis} 0)`}>{children}</g>
+        </g>
+      </Glide>
+    );
+  },
+);
+
 /** An option's image around a point. @param {{url: string, x: number, y: number, width: number, height: number}} props */
 export function Picture({ url, x, y, width, height }) {
   const { i18n } = useProjector();
@@ -171,21 +200,18 @@ export function Rows({ rows, box, final, fit, behind, children }) {
         })}
       </g>
       {stable.map(({ row, at }) => (
-        <Glide key={row.id} y={places[at].y}>
-          <g
-            class="row appear"
-            style={{ '--delay': `${slots[at].delay_ms}ms` }}
-            data-option={row.repeated ? undefined : row.id}
-            data-repeated={row.repeated && row.id}
-            data-count={row.count}
-            data-position={at + 1}
-            data-outcome={row.outcome}
-            data-lead={row.outcome === 'adopted' ? '' : undefined}
-          >
-            <RowLabel row={{ ...row, count: undefined }} lines={lines[at]} fit={fit} height={places[at].height} />
-            <g transform={`translate(${x} 0)`}>{children(track, slots[at])}</g>
-          </g>
-        </Glide>
+        <ChartRow
+          key={row.id}
+          row={row}
+          position={at + 1}
+          place={places[at]}
+          delay_ms={slots[at].delay_ms}
+          axis={x}
+          lines={lines[at]}
+          fit={fit}
+        >
+          {children(track, slots[at])}
+        </ChartRow>
       ))}
     </g>
   );

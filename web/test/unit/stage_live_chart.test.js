@@ -18,7 +18,7 @@ import { closedVote } from './forms.js';
 
 const { outputFiles } = await build({
   stdin: {
-    contents: `export { h, render } from 'preact';
+    contents: `export { h, options, render } from 'preact';
       export { ProjectorContext } from './context.js';
       export { BarChart } from './charts/bar_chart.jsx';
       export { ColumnChart } from './charts/column_chart.jsx';`,
@@ -88,6 +88,25 @@ for (const name of ['BarChart', 'ColumnChart'])
       assert.ok(first[0] > 50 && Math.abs(second[0] - 5 * first[0]) < 1, `from ${first} to ${second}`);
       assert.ok(final[0] > 4 * first[0], `from ${first} to ${final}`);
     });
+
+test('a ballot renders only the rows that it changes', (t) => {
+  const draw = openChart(page.BarChart),
+    { diffed } = page.options,
+    rendered = [];
+  draw(toldOf('dots', POINTS, [7, 1, 3]));
+  t.after(() => (page.options.diffed = diffed));
+  page.options.diffed = (node) => {
+    if (node.props?.['data-option']) rendered.push(node.props['data-option']);
+    diffed(node);
+  };
+  for (let points = 2; points <= 12; points++) {
+    const root = draw(toldOf('dots', POINTS, [7, points, 3]));
+    assert.deepEqual(rendered.splice(0), ['B']);
+    assert.equal(root.querySelector('[data-option="B"] .figure').textContent, String(points));
+  }
+  draw(toldOf('dots', POINTS, [7, 16, 3]));
+  assert.deepEqual(rendered, IDS, 'a new scale changes all');
+});
 
 test('the first scale holds five ballots that all favour one option', () => {
   const endOf = (method, params) => liveScaleEnd(toldOf(method, params, [1, 0, 0]));
