@@ -11,20 +11,29 @@ export const WEIGHT = { regular: 400, medium: 600, bold: 700 };
 const MEASURED_SIZE = 100;
 const CACHE_MAX = 5000;
 
-/** Widths are cached, so make a new one when a font has loaded. @returns {Measure} */
-export function createMeasure() {
+/** @param {number} weight @returns {(text: string) => number} the width at `MEASURED_SIZE` */
+function measureInWeight(weight) {
   const context = /** @type {CanvasRenderingContext2D} */ (document.createElement('canvas').getContext('2d'));
+  context.font = `${weight} ${MEASURED_SIZE}px ${FONT}`;
   /** @type {Map<string, number>} */
   const widths = new Map();
-  return (text, size, weight = WEIGHT.regular) => {
-    const key = `${weight} ${text}`;
-    let width = widths.get(key);
+  return (text) => {
+    let width = widths.get(text);
     if (width === undefined) {
       if (widths.size >= CACHE_MAX) widths.clear();
-      context.font = `${weight} ${MEASURED_SIZE}px ${FONT}`;
-      widths.set(key, (width = context.measureText(text).width));
+      widths.set(text, (width = context.measureText(text).width));
     }
-    return (width * size) / MEASURED_SIZE;
+    return width;
+  };
+}
+
+/** Widths are cached, so make a new one when a font has loaded. @returns {Measure} */
+export function createMeasure() {
+  /** @type {Record<number, (text: string) => number>} */
+  const by_weight = {};
+  return (text, size, weight = WEIGHT.regular) => {
+    by_weight[weight] ??= measureInWeight(weight);
+    return (by_weight[weight](text) * size) / MEASURED_SIZE;
   };
 }
 
