@@ -362,6 +362,8 @@ std::string tally_view(const visible_round& round, const result_finder& results,
     if (tally.compared_round) view["compare"] = *tally.compared_round;
     if (is_participant(round.reader())) return with_brief_result(view, *tally.result);
     if (!tally.result->tag.empty()) view["whole"] = tally.result->tag;
+    if (to == extent::message && !tally.result->supporters.empty())
+        view["supporters"] = json::parse(tally.result->supporters);
     return to == extent::message ? within_bounds(std::move(view), *tally.result) : with_result(view, *tally.result);
 }
 

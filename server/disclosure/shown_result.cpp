@@ -3,6 +3,7 @@
 #include "server/disclosure/leading_terms.hpp"
 #include "server/disclosure/result_topics.hpp"
 #include "server/disclosure/sensitive_sums.hpp"
+#include "server/record/results/plan_projects.hpp"
 
 #include <sawt/content.hpp>
 #include <sawt/explain.hpp>
@@ -252,6 +253,16 @@ std::string explanation_parts(const std::string& explained, bool of_groups) {
     return parts.empty() ? std::string{} : parts.dump();
 }
 
+// With weights, people and points together would tell the groups' ballots apart.
+bool has_supporters(const item& vote, const vote_round& round) {
+    const ballot_form form = traits_of(vote.method)->ballot;
+    const auto& weights = vote.weighting.weights;
+    const bool has_weights = vote.weighting.how == group_weighting::mode::share ||
+        std::any_of(weights.begin(), weights.end(), [](const auto& one) { return one.second != 1; });
+    return (form == ballot_form::dots || form == ballot_form::points) && !has_weights &&
+        round.status == item_status::closed && !round.is_opening() && !round.ballots.empty();
+}
+
 bool fits_tally(const shown_result& shown) { return shown.bytes() + shown.lines.size() <= told_bytes_max; }
 
 void restore_project(shown_result& shown, const shown_result& whole, const std::string& id) {
@@ -354,6 +365,10 @@ shown_result show(
     if (!counted.groups.empty()) shown.groups = groups_view(of, it, round, counted.groups).dump();
     if (round.status == item_status::closed && (shown.bytes() > told_bytes_max || has_cut_topics))
         shown.tag = to_hex(sha256(shown.result + shown.sheet + shown.groups + shown.explained)).substr(0, 24);
+    if (to == extent::message && has_supporters(it.plan, round)) {
+        std::string people = json(supporters_by_option(it.plan, round)).dump();
+        if (shown.bytes() + people.size() <= told_bytes_max) shown.supporters = std::move(people);
+    }
     if (has_sensitive_sums(it.plan, counted))
         shown.for_public =
             std::make_shared<const shown_result>(show(of, it, round, without_sensitive_sums(it.plan, counted), to));

@@ -24,6 +24,9 @@ struct shown_result {
     bool is_too_long = false;  // for any tally, however it is cut
     std::string tag;           // of a closed round that no tally has room for: it changes when any of the above does
 
+    // For the staff alone: how many people gave each option points. "" unless the vote is closed and has no weights.
+    std::string supporters;
+
     // What everyone but the staff gets instead, if this result has sensitive sums.
     std::shared_ptr<const shown_result> for_public;
 

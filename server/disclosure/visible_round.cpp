@@ -64,6 +64,7 @@ visible_result::visible_result(std::shared_ptr<const shown_result> whole, audien
     explained = whole_->explained;
     tag = whole_->tag;
     if (with_groups) groups = whole_->groups;
+    if (is_staff(who)) supporters = whole_->supporters;
 }
 
 round_summary visible_round::summary() const {

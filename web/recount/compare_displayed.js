@@ -40,8 +40,8 @@ export const NOT_DISPLAYED = {
     // For screens. The results page prints the notices that the history line sums up.
     'numbered history earlier question',
   ),
-  // The message's envelope, progress while a vote is open, and the round that the projector compares.
-  tally: names('type item entry whole since needs compare'),
+  // The message's envelope, progress while a vote is open, the round that the projector compares, and a column of the console.
+  tally: names('type item entry whole since needs compare supporters'),
 };
 
 /** @param {Members} members @param {string[]} exempt @returns {Members} */

@@ -307,6 +307,7 @@ export const SOURCES_MAX = 200;
  * @property {number} voters
  * @property {Attendance} [attendance] phones get it once the round is closed
  * @property {Channels} [channels]
+ * @property {number[]} [supporters] for the staff: how many people gave each option points, in the order of the ballot
  * @property {number} [since]
  * @property {number} [compare] the earlier round whose result may be drawn beside this one
  * @property {number} [needs] further votes before the shown result next changes

@@ -238,8 +238,8 @@ private:
 
     void add_people(const held_vote& result) {
         option_counts people;
-        for (std::uint32_t i = 0; i < vote_.options.size(); ++i)
-            people.emplace_back(vote_.options[i].text, supporters(result, i));
+        for (const std::uint64_t count : supporters_by_option(vote_, *result.round))
+            people.emplace_back(vote_.options[people.size()].text, count);
         if (std::all_of(people.begin(), people.end(), [](const auto& one) { return one.second == 0; })) return;
         if (vote_.in_favour.empty())
             return add(decides(vote_) && role_of(state_, it_) == item_role::election ? kinds::candidate_people

@@ -395,17 +395,27 @@ bool grew_from(const workshop& of, const option& one, std::string_view item, std
     });
 }
 
-std::uint64_t supporters(const held_vote& vote, std::uint32_t option) {
-    const method_traits* traits = traits_of(vote.it->plan.method);
+std::vector<std::uint64_t> supporters_by_option(const item& vote, const vote_round& round) {
+    std::vector<std::uint64_t> people(vote.options.size());
+    const method_traits* traits = traits_of(vote.method);
     constexpr std::array says_yes = {
         ballot_form::choice, ballot_form::approval, ballot_form::dots, ballot_form::points, ballot_form::budget};
-    if (traits == nullptr || std::find(says_yes.begin(), says_yes.end(), traits->ballot) == says_yes.end()) return 0;
-    const auto raised = vote.round->hands.find(vote.it->plan.option_ids[option]);
-    std::uint64_t people = raised == vote.round->hands.end() ? 0 : raised->second;
-    vote.round->ballots.each([&](std::string_view voter, const kept_ballot& kept) {
-        if (!vote.round->excluded.contains(voter) && supports_option(*vote.round, kept, option)) ++people;
+    if (traits == nullptr || std::find(says_yes.begin(), says_yes.end(), traits->ballot) == says_yes.end())
+        return people;
+    for (std::size_t i = 0; i < people.size(); ++i)
+        if (const auto raised = round.hands.find(vote.option_ids[i]); raised != round.hands.end())
+            people[i] = raised->second;
+    round.ballots.each([&](std::string_view voter, const kept_ballot& kept) {
+        if (round.excluded.contains(voter)) return;
+        const auto read = round.readings.of(round.box->rule(), kept.ballot);
+        for (const mark& one : read->says.options)
+            if (one.value > 0) ++people[one.option];
     });
     return people;
+}
+
+std::uint64_t supporters(const held_vote& vote, std::uint32_t option) {
+    return supporters_by_option(vote.it->plan, *vote.round)[option];
 }
 
 std::vector<working_table> working_tables(const workshop& of, const round_filter& admits) {

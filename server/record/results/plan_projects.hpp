@@ -31,6 +31,9 @@ bool grew_from(const workshop& of, const option& one, std::string_view item, std
 // How many people supported an option; 0 for ranks and ratings, which do not say so.
 std::uint64_t supporters(const held_vote& vote, std::uint32_t option);
 
+// The same for every option, in the order of the ballot.
+std::vector<std::uint64_t> supporters_by_option(const item& vote, const vote_round& round);
+
 // Its title, or whatever else identifies it.
 local_text project_name(const plan_project& project);
 
