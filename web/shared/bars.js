@@ -2,7 +2,8 @@
 // and share in cells of their own; what is adopted carries a sign and not only a colour. A table with the same numbers stands beside
 // it for those who listen. Updates are drawn at most once a frame and touch only what changed.
 
-import { el, keyed, setAttr, setShown, setText, setVar, setWords, svg } from './dom.js';
+import { adoptedMarkElement } from './adopted_mark.js';
+import { el, keyed, setAttr, setShown, setText, setVar, setWords } from './dom.js';
 
 /** @typedef {import('./dom.js').Words} Words */
 /** @typedef {{side: 'low' | 'high', strength: number}} Shade of a class of ratings; `strength` in per cent */
@@ -203,16 +204,6 @@ function parts(node) {
   return /** @type {Parts} */ (made.get(node));
 }
 
-/** The mark of an adopted option, as on the projector. */
-function tickElement() {
-  return svg(
-    'svg',
-    { class: 'bar-sign', viewBox: '-12 -12 24 24' },
-    svg('circle', { r: 12 }),
-    svg('path', { d: 'M-5.5 0.5l3.8 3.8 7.2-8' }),
-  );
-}
-
 /** @param {Row} row */
 function createRow(row) {
   const cell = {
@@ -233,7 +224,7 @@ function createRow(row) {
     el('span', { class: 'bar-track' }, cell.fill, cell.segments),
     cell.count,
     cell.share,
-    tickElement(),
+    adoptedMarkElement(),
   );
   made.set(node, cell);
   return node;

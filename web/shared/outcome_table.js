@@ -1,5 +1,6 @@
 // The tables behind a result, as the server's sheet has them, for the pages of facilitator and organisers; the first has the chart's bars.
 
+import { adoptedMarkElement } from './adopted_mark.js';
 import { chartOf } from './chart_model.js';
 import { el, keyed, setAttr, setShown, setText, setVar, setWords } from './dom.js';
 import { saidText, tablesOf } from './sheet.js';
@@ -99,7 +100,7 @@ function createTable(i18n) {
               { scope: 'row' },
               el('span', { class: 'bar-number num' }),
               el('bdi'),
-              el('span', { class: 'outcome-lead' }),
+              el('span', { class: 'outcome-lead' }, adoptedMarkElement()),
               el('span', { class: 'bar-why' }),
             ),
             el('td', { class: 'outcome-bar' }, el('span', { class: 'bar-track' }, el('span', { class: 'bar-fill' }))),
@@ -115,7 +116,7 @@ function createTable(i18n) {
           setWords(text, words);
           setText(why, ties?.get(id) ?? '');
           setShown(why, !!ties?.has(id));
-          setText(star, lead ? '★' : '');
+          setShown(star, !!lead);
           setAttr(star, 'role', lead ? 'img' : null);
           setAttr(star, 'aria-label', lead ? i18n.t('is_adopted') : null);
           const charted = chart?.rows.find((one) => one.id === id);

@@ -1,5 +1,6 @@
 // A result as numbers: a list with bars, the method's own tables, and a table by group.
 
+import { MARK_BOX, MARK_RADIUS, MARK_TICK } from '../../shared/adopted_mark.js';
 import { fitsText, listStyle, partStyle } from '../../shared/bars.js';
 import { groupFiguresNote, groupName } from '../../shared/group_table.js';
 import { sampleSizeOf } from '../../shared/histogram.js';
@@ -31,15 +32,17 @@ const Track = ({ fill, parts = [] }) => (
 function Adopted() {
   return (
     <span class="outcome-lead" role="img" aria-label={useI18n().t('is_adopted')}>
-      {' '}
-      ★
+      <svg class="bar-sign" viewBox={MARK_BOX}>
+        <circle r={MARK_RADIUS} />
+        <path d={MARK_TICK} />
+      </svg>
     </span>
   );
 }
 
-/** @param {import('../../shared/bars.js').Model} model */
+/** @param {import('../../shared/bars.js').Model & {last_column?: string}} model `last_column` names the rows' `share`, if that is no percentage */
 export function Bars(model) {
-  const { rows, shown, kind, has_scale, zero, caption, unit, legend, remarks } = model;
+  const { rows, shown, kind, has_scale, zero, caption, unit, legend, remarks, last_column } = model;
   return (
     <>
       {remarks.map((text) => (
@@ -47,6 +50,12 @@ export function Bars(model) {
           {text}
         </p>
       ))}
+      {last_column && (
+        <p class="bar-headings" style={listStyle(model)}>
+          <span>{unit}</span>
+          <span data-part="people">{last_column}</span>
+        </p>
+      )}
       {shown && !rows[0]?.share && (
         <p class="bar-legend">
           <b>{unit}</b>
