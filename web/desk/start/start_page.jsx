@@ -73,7 +73,9 @@ function Page({ page, theme }) {
     <div class={has_side ? 'start stack start-wide' : 'start stack'} data-role={workshops ? role : undefined}>
       <header class="start-head row">
         <Mark />
-        <h1>{t('lobby')}</h1>
+        <h1>
+          {t('sawt')} <span class="start-tagline soft">{t('start_tagline')}</span>
+        </h1>
         {workshops && role !== 'admin' && <Chip data-part="link" text={t(`access_as_${role}`, { label })} />}
         {app && <AppButtons page={page} />}
         <HelpLink topic="start" />
