@@ -128,7 +128,7 @@ inEachEngine(
       await records.click('[data-act="download-jsonl"]');
       await records.seesTextIn('[data-download="events"] [data-part="hidden-texts"]', 'هذا الملف: 1');
       await records.seesTextIn('[data-download="events"] [data-audience]', 'وللمدقّقين فقط');
-      await records.seesTextIn('[data-download="results"] [data-audience="publishing"]', 'PDF · للنشر');
+      await records.seesTextIn('[data-download="pdf"] [data-audience="publishing"]', 'للنشر');
 
       await desk.click('[data-covered="an insult"] [data-act="uncover"]');
       await stage.sees('the word is back', onWall);

@@ -107,10 +107,7 @@ inEachEngine(
           'the projected check code',
         );
 
-        assert.deepEqual(
-          await desk.page.raw.locator('[data-part="file-language"]:visible').allTextContents(),
-          Array(3).fill(lang === 'ar' ? 'in \u2068Arabic\u2069' : 'in \u2068English\u2069'),
-        );
+        assert.equal(await desk.page.raw.locator('[data-part="file-language"]').count(), 0, 'it has one language');
         await clicksInSight(desk, 'download-pdf');
         const printed = desk.page.raw.frameLocator('[data-part="printed-report"]');
         assert.equal(await printed.locator('.one-page h1').textContent(), question);

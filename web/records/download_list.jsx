@@ -18,40 +18,35 @@ import { documentLanguage, offeredLanguages, wordingNote } from './wording_note.
 /** A quicker download shows no progress, so that the page does not move. */
 const QUIET_MS = 400;
 
-/** @param {I18n} i18n @param {Format} format */
-const labelOf = (i18n, format) => programOf(format) ?? i18n.t('download_print');
+/** @param {{i18n: I18n, format: Format}} props */
+const Audience = ({ i18n, format }) => (
+  <span class="small" data-audience={audienceOf(format)}>
+    {i18n.t(`file_for_${audienceOf(format)}`)}
+  </span>
+);
 
-/** One line for a row, or one for each format if their audiences differ. @param {{i18n: I18n, formats: Format[]}} props */
-function Audiences({ i18n, formats }) {
-  const differ = new Set(formats.map(audienceOf)).size > 1;
-  return (differ ? formats : formats.slice(0, 1)).map((format) => (
-    <span key={format} class="small" data-audience={audienceOf(format)}>
-      {differ && (
-        <>
-          <bdi>{labelOf(i18n, format)}</bdi>
-          {' · '}
-        </>
-      )}
-      {i18n.t(`file_for_${audienceOf(format)}`)}
-    </span>
-  ));
-}
-
-/** @param {{i18n: I18n, name: string, formats?: Format[], status?: Children, children: Children}} props `children` are its buttons */
-const Row = ({ i18n, name, formats = [], status, children }) => (
-  <div class="download" role="group" aria-labelledby={`download-${name}`} data-download={name}>
+/**
+ * A download's buttons, and below them what it is and whom it is for.
+ * @param {{i18n: I18n, name: string, format?: Format, language?: string, status?: Children, children: Children}} props `children` are its buttons
+ */
+const Row = ({ i18n, name, format, language, status, children }) => (
+  <div class="download" role="group" aria-label={i18n.t(`file_${name}`)} data-download={name}>
+    <div class="download-buttons">{children}</div>
     <p>
-      <b id={`download-${name}`}>{i18n.t(`file_${name}`)}</b>
       <span class="small soft">{i18n.t(`file_${name}_is`)}</span>
-      <Audiences i18n={i18n} formats={formats} />
+      {format && <Audience i18n={i18n} format={format} />}
+      {language && (
+        <span class="small soft" data-part="file-language">
+          {i18n.t('file_in_language', { language })}
+        </span>
+      )}
     </p>
-    <div class="row">{children}</div>
     {status}
   </div>
 );
 
-/** @param {import('./download_rows.js').Row & {i18n: I18n, lang: string, save: Save}} props `lang` is that of the files */
-function FileRow({ i18n, name, formats, lang, save }) {
+/** @param {import('./download_rows.js').Row & {i18n: I18n, language?: string, save: Save}} props `language` is the name of the files' language, if there are several */
+function FileRow({ i18n, name, formats, language, save }) {
   const [busy, setBusy] = useState(/** @type {Format[]} */ ([]));
   const [progress, setProgress] = useState(/** @type {Progress | null} */ (null));
   const [problem, setProblem] = useState('');
@@ -91,8 +86,14 @@ function FileRow({ i18n, name, formats, lang, save }) {
     </>
   );
   return (
-    <Row i18n={i18n} name={name} formats={formats} status={status}>
-      {formats.map((format) => (
+    <Row
+      i18n={i18n}
+      name={name}
+      format={formats[0]}
+      language={formats.some(hasLanguage) ? language : undefined}
+      status={status}
+    >
+      {formats.map((format, at) => (
         <button
           key={format}
           type="button"
@@ -101,14 +102,9 @@ function FileRow({ i18n, name, formats, lang, save }) {
           aria-busy={busy.includes(format) || undefined}
           onClick={() => download(format)}
         >
-          {labelOf(i18n, format)}
+          {at === 0 ? i18n.t(`file_${name}`) : programOf(format)}
         </button>
       ))}
-      {formats.some(hasLanguage) && (
-        <span class="small" data-part="file-language">
-          {i18n.t('file_in_language', { language: nameIn(lang, i18n.lang) ?? lang })}
-        </span>
-      )}
     </Row>
   );
 }
@@ -132,6 +128,7 @@ export function DownloadList({ i18n, state, downloads, children }) {
   const own = state.workshop?.languages ?? [],
     languages = offeredLanguages(own),
     lang = documentLanguage(own, chosen, i18n.lang),
+    language = languages.length > 1 ? (nameIn(lang, i18n.lang) ?? lang) : undefined,
     note = wordingNote(i18n, own, lang);
   const { main, more } = downloadRows(state),
     open = openVotes(state),
@@ -148,7 +145,7 @@ export function DownloadList({ i18n, state, downloads, children }) {
       onHiddenTexts,
     });
   /** @param {import('./download_rows.js').Row} row */
-  const fileRow = (row) => <FileRow key={row.name} {...row} i18n={i18n} lang={lang} save={save} />;
+  const fileRow = (row) => <FileRow key={row.name} {...row} i18n={i18n} language={language} save={save} />;
   return (
     <div class="download-list">
       {open.length > 0 && (
@@ -183,7 +180,7 @@ export function DownloadList({ i18n, state, downloads, children }) {
         />
       )}
       <details class="more-files">
-        <summary data-act="more-downloads">{i18n.t('for_auditors')}</summary>
+        <summary data-act="more-downloads">{i18n.t('other_downloads')}</summary>
         <div class="download-list">
           {children}
           <Option
@@ -195,7 +192,7 @@ export function DownloadList({ i18n, state, downloads, children }) {
           {more.map(fileRow)}
           <Row i18n={i18n} name="check">
             <a class="button" href="/check" download="sawt-check.html" data-act="download-check">
-              HTML
+              {i18n.t('file_check')}
             </a>
           </Row>
         </div>

@@ -18,10 +18,12 @@ export function downloadRows(state) {
   const add = (is_main, name, ...formats) => rows[is_main ? 'main' : 'more'].push({ name, formats });
 
   if (has_results) add(true, 'votes', 'votes', 'votes-csv');
-  if (has_strategy) add(has_results, 'plan', 'plan', 'strategy-slides');
+  add(has_results, 'pdf', 'pdf');
+  if (has_strategy) add(has_results, 'plan', 'plan');
   // Without a strategy, the format "plan" gives the minutes.
   add(!has_strategy && hasCheckCodes(state), 'minutes', has_strategy ? 'minutes' : 'plan');
-  add(has_results, 'results', 'slides', 'pdf');
+  add(false, 'results', 'slides');
+  if (has_strategy) add(false, 'strategy_slides', 'strategy-slides');
   for (const format of /** @type {const} */ (['archive', 'xlsx', 'report'])) add(false, format, format);
   add(false, 'events', 'csv', 'jsonl');
   add(false, 'agenda', 'agenda');

@@ -113,10 +113,18 @@ export const ExternalLink = ({ act, label, href, class: name = 'button' }) => (
   </a>
 );
 
-/** @param {{name: string, text: string, label?: string}} props `name` follows "copy-" in `data-act` */
-export function CopyButton({ name, text, label }) {
+/** @param {{name: string, text: string, label?: string, tone?: ButtonProps['tone']}} props `name` follows "copy-" in `data-act` */
+export function CopyButton({ name, text, label, tone }) {
   const { t } = useI18n();
   const [outcome, setOutcome] = useState('');
   const copy = async () => setOutcome((await copyText(text)) ? 'copied' : 'not_copied');
-  return <Button act={`copy-${name}`} label={outcome ? t(outcome) : (label ?? t('copy'))} icon="copy" run={copy} />;
+  return (
+    <Button
+      act={`copy-${name}`}
+      label={outcome ? t(outcome) : (label ?? t('copy'))}
+      icon="copy"
+      tone={tone}
+      run={copy}
+    />
+  );
 }

@@ -20,7 +20,7 @@ import { isSurvey } from '../survey/survey.js';
 
 /** @param {{item: Item, round: number}} props */
 export function ItemHeading({ item, round }) {
-  const { t, i18n, state, clock } = useDesk();
+  const { t, i18n, state, ui, clock } = useDesk();
   const title = <UserText as="h2" class="question" text={roundOf(item, round)?.question ?? item.title} />;
   if (item.kind !== 'vote') return <div class="now-head stack gap-1">{title}</div>;
   const { status, is_public: is_seen, is_numbered } = describeRound(item, round),
@@ -35,7 +35,8 @@ export function ItemHeading({ item, round }) {
   const is_public = item.secrecy === 'named' || isByTables(item) || isAnnounced(item, round),
     rare = is_public || warningFor(state, item, false)?.kind === 'live_weight' ? [] : rareWeights(state, item),
     groups = joinFacts(...rare.map(({ name }) => i18n.pick(name).text));
-  const too_few = tooFewAnswersText(i18n, state, item, tallyOf(state, item.id, round));
+  const too_few = tooFewAnswersText(i18n, state, item, tallyOf(state, item.id, round)),
+    is_usual = ui.mode === 'results' && status === 'closed' && is_seen && !too_few;
   return (
     <div class="now-head stack gap-1">
       {title}
@@ -57,7 +58,7 @@ export function ItemHeading({ item, round }) {
           />
         )}
         {is_numbered && round === item.round && <Chip text={t('round', { n: round })} />}
-        {status !== 'waiting' && <Chip data-seen={is_seen || undefined} text={too_few || t(seen)} />}
+        {status !== 'waiting' && !is_usual && <Chip data-seen={is_seen || undefined} text={too_few || t(seen)} />}
         <span class="rule soft small">{joinFacts(...ruleParts(i18n, item), waitsWords(i18n, state, item))}</span>
       </p>
       {groups && <Note class="sealed" data-part="weights" text={t('rare_weights', { groups })} />}

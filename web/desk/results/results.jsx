@@ -13,8 +13,9 @@ import { Note } from '../components/text.jsx';
 import { consoleDownloads } from '../plan/downloads.js';
 import { ProjectorPreview } from '../prepare/preview.jsx';
 import { AgendaList } from '../present/agenda_list.jsx';
+import { trackButtons } from '../projects/track_buttons.js';
 import { attendanceOf, turnoutWords } from '../state/turnout.js';
-import { currentItem, viewedRound } from '../state/ui.js';
+import { currentItem, onlyVote, viewedRound } from '../state/ui.js';
 import { chartButtons } from './chart_buttons.js';
 import { HeadCount } from './head_count.jsx';
 import { ItemHeading } from './item_heading.jsx';
@@ -34,10 +35,11 @@ export function Results() {
   const round = item ? viewedRound(item, ui) : 1,
     by_group = ui.cut === 'groups' && !!item?.options?.length && !!tallyOf(state, item.id, round)?.groups?.length,
     shown = { item: /** @type {Item} */ (item), round, by_group },
-    has_chart = !!item && !ui.hidden && !isCards(item) && !isByTables(item) && !asksForReasons(item);
+    has_chart = !!item && !ui.hidden && !isCards(item) && !isByTables(item) && !asksForReasons(item),
+    has_agenda = !item || item !== onlyVote(state) || trackButtons(desk).some(Boolean);
   return (
-    <main class="results">
-      <AgendaList only={hasBegun} current={item} />
+    <main class="results" data-only-vote={!has_agenda || undefined}>
+      {has_agenda && <AgendaList only={hasBegun} current={item} />}
       <section
         class="results-main now-body stack gap-2"
         aria-label={t('mode_results')}
@@ -46,7 +48,10 @@ export function Results() {
       >
         {item ? (
           <>
-            <ItemHeading item={item} round={round} />
+            {/* Without the list of votes, its hooks are on the only vote's heading. */}
+            <div data-act={has_agenda ? undefined : 'select'} data-item={has_agenda ? undefined : item.id}>
+              <ItemHeading item={item} round={round} />
+            </div>
             <Note data-part="turnout" text={turnoutWords(desk.i18n, item, attendanceOf(state, item, round))} />
             {has_chart && PROJECTED_FORMS.includes(item.form?.result ?? '') && <ProjectorPreview {...shown} />}
             <VoteResult key={item.id} item={item} tools={has_chart ? chartButtons(desk, shown) : []} />
@@ -66,7 +71,7 @@ function Downloads() {
     { t, state } = desk;
   return (
     <section class="downloads" aria-labelledby="downloads">
-      <h2 id="downloads" class="side-title">
+      <h2 id="downloads" class="visually-hidden">
         {t('take_home')}
       </h2>
       <RivalPriorities />

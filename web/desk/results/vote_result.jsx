@@ -18,7 +18,7 @@ import { isWithheld, staysHidden } from '../../shared/result_status.js';
 import { isSealed } from '../../shared/secrecy.js';
 import { toneOf, verdictText } from '../../shared/sheet.js';
 import { tallyOf } from '../../shared/store.js';
-import { Buttons, Segmented } from '../components/button.jsx';
+import { Buttons, CopyButton, Segmented } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { Menu } from '../components/menu.jsx';
 import { Note, UserText } from '../components/text.jsx';
@@ -28,6 +28,7 @@ import { Ideas } from '../ideas/ideas.jsx';
 import { ProjectGrid } from '../projects/grid.jsx';
 import { roundOf, viewedRound } from '../state/ui.js';
 import { History, NoticeList, RoundSwitch } from './history.jsx';
+import { resultAsText, resultRows } from './result_rows.js';
 import { Bars, GroupTable, ResultTables } from './tables.jsx';
 
 const EXPLAINED = /** @type {const} */ (['decided', 'margin', 'tie', 'robust', 'equal', 'how']);
@@ -56,6 +57,12 @@ export function VoteResult({ item: planned, tools = [] }) {
   const verdict =
       result?.decision && !ui.hidden && !by_tables && hasVerdict(item, tally) && verdictText(i18n, item, tally?.sheet),
     findings = shown ? [tally?.explained?.common, tally?.explained?.divides].filter(Boolean) : [];
+  const rows =
+    has_options && !is_number && !has_grid && !by_group
+      ? resultRows(i18n, item, tally, { final, ranked, shown, numbered: !shown && !final })
+      : null;
+  // The marks on the rows say it already, so only a screen reader gets the list of winners.
+  const only_lists_winners = shown && !!rows && tally?.sheet?.says?.every(({ say }) => say === 'adopted');
   const is_growing = status === 'open' && !isSealed(item),
     heading = by_tables ? 'working_groups' : final ? 'result' : is_growing ? 'so_far' : 'the_options';
   const is_cut = (shown && !!result?.untold) || (!is_waiting && !by_tables && tally?.short),
@@ -68,12 +75,15 @@ export function VoteResult({ item: planned, tools = [] }) {
       data-waiting={is_waiting || undefined}
     >
       <header class="live-head row">
-        {((has_options && !is_number) || is_counted) && <h3 class="side-title">{t(heading)}</h3>}
+        {((has_options && !is_number) || is_counted) && heading !== 'result' && (
+          <h3 class="side-title">{t(heading)}</h3>
+        )}
         <ViewSwitches
           item={item}
           round={round}
           has_groups={has_groups}
           tools={tools}
+          copy={ui.mode === 'results' && shown && final && rows ? resultAsText(i18n, rows) : ''}
           ranked={shown && has_options && !is_number && !by_group ? ranked : undefined}
         />
       </header>
@@ -86,7 +96,7 @@ export function VoteResult({ item: planned, tools = [] }) {
       )}
       {verdict && (
         <Note
-          class="decision"
+          class={only_lists_winners ? 'decision visually-hidden' : 'decision'}
           data-decision={result.decision?.is}
           data-tone={toneOf(result.decision, item)}
           text={verdict}
@@ -111,9 +121,7 @@ export function VoteResult({ item: planned, tools = [] }) {
         <Note class="decision" text={numberSentence(i18n, item, tally)} />
       )}
       {is_number && shown && tally && !by_group && <Histogram item={item} tally={tally} final={final} />}
-      {has_options && !is_number && !has_grid && !by_group && (
-        <Bars {...barsOf(i18n, item, tally, { final, ranked, shown, numbered: !shown && !final })} />
-      )}
+      {rows && <Bars {...rows} />}
       {has_grid && !ui.hidden && <ProjectGrid item={item} round={round} />}
       {!ui.hidden &&
         (has_categories ? <CategoryBoard item={item} tally={tally} /> : <Ideas item={item} tally={tally} />)}
@@ -123,9 +131,9 @@ export function VoteResult({ item: planned, tools = [] }) {
       <footer class="live-foot row">
         {shown &&
           result &&
-          remarksOf(i18n, item, result).map(({ key, tone, text }) => (
-            <Note key={key} class="remark soft" data-tone={tone} text={text} />
-          ))}
+          remarksOf(i18n, item, result)
+            .filter(({ key }) => key !== 'base' || !rows?.last_column)
+            .map(({ key, tone, text }) => <Note key={key} class="remark soft" data-tone={tone} text={text} />)}
         {check !== null && showsCheckCode(item) && (
           <p class="check-code soft">
             {t('check')} <bdi class="code">{check}</bdi>
@@ -147,8 +155,8 @@ function Histogram({ item, tally, final }) {
   );
 }
 
-/** Which round is shown, and how. @param {{item: Item, round: number, has_groups: boolean, ranked?: boolean, tools: ButtonProps[]}} props `ranked`: absent if it cannot be sorted */
-function ViewSwitches({ item, round, has_groups, ranked, tools }) {
+/** Which round is shown, and how. @param {{item: Item, round: number, has_groups: boolean, ranked?: boolean, tools: ButtonProps[], copy: string}} props `ranked`: absent if it cannot be sorted; `copy`: the result as text, or empty */
+function ViewSwitches({ item, round, has_groups, ranked, tools, copy }) {
   const { t, ui, change } = useDesk();
   /** @param {typeof ui.cut} cut @param {string} key */
   const cutBy = (cut, key) => ({
@@ -171,6 +179,7 @@ function ViewSwitches({ item, round, has_groups, ranked, tools }) {
       {describeRound(item).is_numbered && <RoundSwitch item={item} round={round} />}
       {has_groups && <Segmented label={t('cut')} list={[cutBy('all', 'cut_all'), cutBy('groups', 'by_group')]} />}
       <div class="row">
+        {copy && <CopyButton key={copy} name="result" text={copy} label={t('copy_result')} tone="quiet" />}
         {tools.length > 0 ? (
           <Menu act="chart-menu" label={t('chart_type')} list={[sort, ...tools]} />
         ) : (

@@ -28,7 +28,7 @@ export function Header() {
     { workshop, pages } = desk.state;
   const is_preparing = ui.mode === 'prepare',
     is_remote = useIsPhone() && ui.mode === 'present',
-    repeats_question = ui.mode === 'present' && isWorkshopTitle(desk, onlyVote(desk.state)),
+    repeats_question = ['present', 'results'].includes(ui.mode) && isWorkshopTitle(desk, onlyVote(desk.state)),
     home = savedHome();
   const rehearsal_id = useMemo(randomId, []); // a double click creates one rehearsal
   async function rehearse() {
