@@ -45,6 +45,7 @@ const table = (page, name) =>
       [...document.querySelectorAll(`[data-compare=${wanted}] tbody tr`)].map((row) =>
         [...row.children].map((cell) =>
           cell.innerText
+            .replace(/^\d+/, (rank) => (cell.querySelector('.adopted .bar-sign') ? `${rank} ✓` : rank))
             .replace(/[\u2066-\u2069]/g, '')
             .replace(/\s+/g, ' ')
             .trim(),
@@ -112,19 +113,19 @@ inEachEngine('the comparison of workshops', (place) => {
       'Unproven 1000',
     ]);
     assert.deepEqual(await table(page, 'themes'), [
-      ['تدريبُ الشباب', '2 · 40%', '1 ★ · 70% +30 (A)', '', '2 · 0%', ''],
-      ['Testing laboratory', '1 ★ · 60%', '2 · 30% −30 (A)', '', '', ''],
-      ['Clean water', '', '', '', '1 ★ · 100%', '2 · 10%'],
+      ['تدريبُ الشباب', '2 · 40%', '1 ✓ · 70% +30 (A)', '', '2 · 0%', ''],
+      ['Testing laboratory', '1 ✓ · 60%', '2 · 30% −30 (A)', '', '', ''],
+      ['Clean water', '', '', '', '1 ✓ · 100%', '2 · 10%'],
       [markup, '', '', '1 · 50%', '', ''],
       ['A testing laboratory', '', '', '1 · 50%', '', ''],
-      ['Exports', '', '', '', '', '1 ★ · 90%'],
+      ['Exports', '', '', '', '', '1 ✓ · 90%'],
     ]);
     assert.deepEqual(await violationsWherePossible(page), []);
 
     await page.click('[data-act=match]');
     assert.deepEqual((await table(page, 'themes'))[0].slice(0, 4), [
       'Testing laboratory Matched by hand',
-      '1 ★ · 60% Testing laboratory',
+      '1 ✓ · 60% Testing laboratory',
       '2 · 30% −30 (A) testing laboratory.',
       '1 · 50% A testing laboratory',
     ]);
@@ -165,13 +166,13 @@ inEachEngine('the comparison of workshops', (place) => {
     assert.equal((await table(page, 'themes')).length, 6);
     await page.click('[data-act=match-question]');
     assert.deepEqual((await table(page, 'themes')).slice(2), [
-      ['مركز تصميم مشترك', '1 ★ · 63%', ''],
-      ['مكافحة سوسة النخيل', '', '1 ★ · 70%'],
+      ['مركز تصميم مشترك', '1 ✓ · 63%', ''],
+      ['مكافحة سوسة النخيل', '', '1 ✓ · 70%'],
     ]);
     await page.click('[data-act=match]');
     assert.deepEqual((await table(page, 'themes'))[0].slice(1), [
-      '1 ★ · 63% مركز تصميم مشترك',
-      '1 ★ · 70% +7.5 (A) مكافحة سوسة النخيل',
+      '1 ✓ · 63% مركز تصميم مشترك',
+      '1 ✓ · 70% +7.5 (A) مكافحة سوسة النخيل',
     ]);
     assert.deepEqual(await violationsWherePossible(page), []);
     await page.click('[data-act=separate]');
@@ -206,8 +207,8 @@ inEachEngine('the comparison of workshops', (place) => {
     assert.deepEqual(
       (await table(page, 'themes')).filter(([name]) => /laboratory|shop/.test(name)),
       [
-        ['Testing laboratory', '1 ★ · 39%', '4 · 0% −39.1 (A)'],
-        ['A common shop', '4 · 9%', '1 ★ · 50% +41.3 (A)'],
+        ['Testing laboratory', '1 ✓ · 39%', '4 · 0% −39.1 (A)'],
+        ['A common shop', '4 · 9%', '1 ✓ · 50% +41.3 (A)'],
       ],
     );
     const [first, second] = await table(page, 'projects');

@@ -1,5 +1,6 @@
 // The comparison as it is shown and printed: workshops and turnout, themes, and projects.
 
+import { adoptedMarkElement } from '../../shared/adopted_mark.js';
 import { costText, dateText } from '../../shared/answers.js';
 import { el } from '../../shared/dom.js';
 import { outOfText } from '../../shared/out_of_text.js';
@@ -123,7 +124,8 @@ function themeTable(i18n, columns, themes) {
     const sign = ['−', '±', '+'][Math.sign(change ?? 0) + 1];
     return [
       el('b', { 'data-rank': cell.rank }, i18n.number(cell.rank)),
-      cell.adopted && el('span', { class: 'adopted', role: 'img', 'aria-label': i18n.t('compare_adopted') }, ' ★'),
+      cell.adopted &&
+        el('span', { class: 'adopted', role: 'img', 'aria-label': i18n.t('compare_adopted') }, adoptedMarkElement()),
       cell.share !== null && ` · ${percentOf(i18n, cell.share)}`,
       cell.share !== null && bar([cell.adopted ? 'adopted' : 'plain', cell.share / largest]),
       change !== null &&

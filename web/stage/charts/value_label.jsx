@@ -2,6 +2,7 @@
 
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 
+import { MARK_RADIUS, MARK_TICK } from '../../shared/adopted_mark.js';
 import { toNumber } from '../../shared/numbers.js';
 import { beginPending } from '../../shared/pending.js';
 import { useProjector } from '../context.js';
@@ -108,8 +109,8 @@ function Tick({ x, size }) {
   const scale = size / 24;
   return (
     <g class="tick" transform={`matrix(${i18n.dir === 'rtl' ? -scale : scale} 0 0 ${scale} ${x + size / 2} 0)`}>
-      <circle r="12" />
-      <path d="M-5.5 0.5l3.8 3.8 7.2-8" />
+      <circle r={MARK_RADIUS} />
+      <path d={MARK_TICK} />
     </g>
   );
 }

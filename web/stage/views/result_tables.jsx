@@ -2,6 +2,7 @@
 
 import { useEffect, useRef, useState } from 'preact/hooks';
 
+import { MARK_BOX, MARK_RADIUS, MARK_TICK } from '../../shared/adopted_mark.js';
 import { tablesOf } from '../../shared/sheet.js';
 import { WEIGHT } from '../charts/text_layout.js';
 import { UserText } from '../components/user_text.jsx';
@@ -54,7 +55,12 @@ function Table({ i18n, table: { name, caption, head, lines, remarks }, columns, 
           >
             <th scope="row" aria-label={lead ? `${words.text} (${i18n.t('is_adopted')})` : undefined}>
               <UserText words={words} />
-              {lead && ' ★'}
+              {lead && (
+                <svg class="bar-sign" viewBox={MARK_BOX}>
+                  <circle r={MARK_RADIUS} />
+                  <path d={MARK_TICK} />
+                </svg>
+              )}
             </th>
             {shown.map((column) => (
               <td key={column} class={cells[column]?.length >= WRAPS_FROM ? undefined : 'num'}>
