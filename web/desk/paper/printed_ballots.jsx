@@ -4,6 +4,7 @@ import { render } from 'preact';
 import { hasBegun } from '../../shared/current_round.js';
 import { inDigits } from '../../shared/numbers.js';
 import { loadPrintFonts } from '../../shared/print.js';
+import { textDirection } from '../../shared/text_direction.js';
 import { printPages } from '../components/printout.jsx';
 import { stockMessage } from '../editor/stock_texts.js';
 import { limitsOf } from './marks.js';
@@ -64,9 +65,9 @@ function Ballot({ sheet: { id, title, note, rule, options, boxes, groups }, head
   return (
     <section class="printed-ballot" lang={lang} dir={dir} data-ballot={id}>
       <header>
-        <p dir="auto">{heading}</p>
-        <h2 dir="auto">{title}</h2>
-        {note && <p dir="auto">{note}</p>}
+        <p dir={textDirection(heading)}>{heading}</p>
+        <h2 dir={textDirection(title)}>{title}</h2>
+        {note && <p dir={textDirection(note)}>{note}</p>}
         {options.length === 0 && <p>{say('printed_screen')}</p>}
         <b>{rule}</b>
       </header>

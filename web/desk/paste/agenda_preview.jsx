@@ -1,5 +1,6 @@
 // The items that a document would become, with the controls that correct them.
 
+import { textDirection } from '../../shared/text_direction.js';
 import { Button, IconButton } from '../components/button.jsx';
 import { useI18n } from '../components/context.js';
 import { Select } from '../components/fields.jsx';
@@ -54,7 +55,7 @@ function PreviewItem({ item, is_first, is_reversed, correct }) {
     problem = wantedItems([item]).map(problemOf).find(Boolean);
   return (
     <li class="card" data-pasted={kind}>
-      <b dir="auto">{title}</b>
+      <b dir={textDirection(title)}>{title}</b>
       <Select
         class="input"
         data-act="pasted-kind"

@@ -1,6 +1,7 @@
 // The fields of the plan. They save themselves unless they have a `hold`, or revise the approved version.
 
 import { useState } from 'preact/hooks';
+import { textDirection } from '../../shared/text_direction.js';
 import { ButtonRow } from '../components/button.jsx';
 import { Checkbox, SelectField, TextField } from '../components/fields.jsx';
 import { joinFacts } from '../components/format.js';
@@ -44,7 +45,7 @@ export function Conflict({ at, describe = (value) => value }) {
       <p>
         {t(!text ? 'strategy_conflict_cleared' : isProgress(draft) ? 'strategy_conflict_date' : 'strategy_conflict')}
       </p>
-      <p class="plan-quote" dir="auto">
+      <p class="plan-quote" dir={textDirection(text)}>
         {text}
       </p>
       <ButtonRow

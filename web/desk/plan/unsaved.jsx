@@ -1,5 +1,6 @@
 // Whether the plan is saved, and the texts that are only in this browser.
 
+import { textDirection } from '../../shared/text_direction.js';
 import { ButtonRow } from '../components/button.jsx';
 import { Disclosure } from '../components/fields.jsx';
 import { joinFacts } from '../components/format.js';
@@ -25,7 +26,7 @@ function KeptText({ text, onDiscard }) {
   const { t } = usePlan();
   return (
     <div class="row">
-      <p class="plan-quote plan-wide" dir="auto">
+      <p class="plan-quote plan-wide" dir={textDirection(text)}>
         {text}
       </p>
       <ButtonRow list={[{ act: 'discard-draft', label: t('discard'), tone: 'quiet', run: onDiscard }]} />

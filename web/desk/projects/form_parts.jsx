@@ -1,6 +1,7 @@
 // What the forms for a project's answers and its progress share.
 
 import { languageName } from '../../shared/language_choice.js';
+import { textDirection } from '../../shared/text_direction.js';
 import { useDesk, useI18n } from '../components/context.js';
 import { TextField } from '../components/fields.jsx';
 import { useIsMounted } from '../components/hooks.js';
@@ -37,7 +38,7 @@ export const TranslationFields = ({ name, languages, value, onChange }) =>
 
 /** What a group wrote, in its own direction. @param {{text: string, class?: string}} props */
 export const ProjectText = ({ text, class: name = '' }) => (
-  <p class={`project-text ${name}`} dir="auto">
+  <p class={`project-text ${name}`} dir={textDirection(text)}>
     {text}
   </p>
 );

@@ -1,6 +1,7 @@
 // Moderates audience questions, beside the current item, so that the clicker keeps working.
 
 import { useEffect, useRef, useState } from 'preact/hooks';
+import { textDirection } from '../../shared/text_direction.js';
 import { Button, Segmented } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { Checkbox } from '../components/fields.jsx';
@@ -149,7 +150,7 @@ function Question({ question, text, votes, state, has_left }) {
       data-left={has_left || undefined}
       data-projected={is_projected || undefined}
     >
-      <p class="qa-text" dir="auto" id={`question-${question}`}>
+      <p class="qa-text" dir={textDirection(text)} id={`question-${question}`}>
         {text}
       </p>
       <p class="qa-facts small soft">

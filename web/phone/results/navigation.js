@@ -2,7 +2,8 @@
 // is being answered, and the tabs to earlier results and to the questions.
 
 import { describeRound } from '../../shared/current_round.js';
-import { el, setAttr, setShown, setText, setVar } from '../../shared/dom.js';
+import { el, setAttr, setShown, setText, setVar, setWords } from '../../shared/dom.js';
+import { plainWords } from '../../shared/text_direction.js';
 import { tablet } from '../identity.js';
 import { FRAGMENT, goTo, isVoting } from './history.js';
 
@@ -69,7 +70,7 @@ export function decorate(main, context, shown) {
   const is_asked = is_following && !has_dock && !!stage.question_text && name !== 'history';
   setShown(asked, is_asked);
   setText(asked_label, i18n.t('answering'));
-  setText(asked_text, stage.question_text ?? '');
+  setWords(asked_text, plainWords(stage.question_text ?? ''));
   if (is_asked && announced !== stage.question) say(`${i18n.t('answering')}: ${stage.question_text}`);
   if (is_asked) announced = stage.question ?? 0;
   if (!position.isConnected) main.prepend(position, asked);

@@ -6,6 +6,7 @@ import { afterNextFrame } from '../../shared/frames.js';
 import { beginPending } from '../../shared/pending.js';
 import { stacksIn } from '../../shared/stacks.js';
 import { seriesOfTerm } from '../../shared/term_series.js';
+import { plainWords } from '../../shared/text_direction.js';
 import { useProjector } from '../context.js';
 import { Chart, Invitation, Text } from './chart.jsx';
 import { CloudPlacer, sizeWords, wordsOf } from './cloud_layout.js';
@@ -79,14 +80,7 @@ const Word = ({ term, text, count, x, y, size, is_animated }) => (
     data-option={term}
     data-count={count}
   >
-    <Text
-      words={{ text, lang: '', dir: 'auto' }}
-      lines={[text]}
-      y={-0.06 * size}
-      size={size}
-      weight={WEIGHT.bold}
-      align="middle"
-    />
+    <Text words={plainWords(text)} lines={[text]} y={-0.06 * size} size={size} weight={WEIGHT.bold} align="middle" />
   </g>
 );
 

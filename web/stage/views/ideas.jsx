@@ -2,6 +2,7 @@
 
 import { byCategory, categoriesOf } from '../../shared/categories.js';
 import { othersIn, stacksIn } from '../../shared/stacks.js';
+import { textDirection } from '../../shared/text_direction.js';
 import { FitList } from '../components/fit_list.jsx';
 import { usePage, useProjector } from '../context.js';
 import { useFit } from '../use_fit.js';
@@ -22,14 +23,14 @@ function Card({ stack, paging, brief = false }) {
       data-count={count}
       data-pile={ideas.length > 1 ? Math.min(ideas.length, 3) : undefined}
     >
-      <p class="card-text" dir="auto">
+      <p class="card-text" dir={textDirection(text)}>
         <span>{text}</span>
       </p>
       {(count > 1 || others.length > 0) && (
         <div class="card-footer">
           <bdi class="card-count num">{brief ? `×${i18n.number(count)}` : i18n.t('ideas', { n: count })}</bdi>
           {others.length > 0 && (
-            <p class="card-rest fit-exempt" dir="auto">
+            <p class="card-rest fit-exempt" dir={textDirection(others.join(' '))}>
               {others.join(' · ')}
             </p>
           )}

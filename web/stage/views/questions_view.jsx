@@ -1,5 +1,6 @@
 // Audience questions: the top of the list, or one question in large type.
 
+import { textDirection } from '../../shared/text_direction.js';
 import { FitList } from '../components/fit_list.jsx';
 import { Screen } from '../components/screen.jsx';
 import { useProjector } from '../context.js';
@@ -33,7 +34,7 @@ function Row({ question: { question, text, votes, state }, paging }) {
         </svg>
         <b>{i18n.number(votes)}</b>
       </span>
-      <p class="qa-text" dir="auto">
+      <p class="qa-text" dir={textDirection(text)}>
         {text}
       </p>
       {state === 'answered' && <span class="tag qa-answered">{i18n.t('qa_answered')}</span>}

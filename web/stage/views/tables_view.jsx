@@ -4,6 +4,7 @@ import { useRef } from 'preact/hooks';
 
 import { hasDroppedTopic } from '../../shared/dropped_topics.js';
 import { inDigits } from '../../shared/numbers.js';
+import { textDirection } from '../../shared/text_direction.js';
 import { FitList } from '../components/fit_list.jsx';
 import { Screen } from '../components/screen.jsx';
 import { UserText } from '../components/user_text.jsx';
@@ -40,7 +41,7 @@ function Tile({ tile: { id, theme, what, project, answers }, paging, has_begun, 
       </p>
       {has_begun && (
         <>
-          <p class="tile-what clamped fit-exempt" dir="auto">
+          <p class="tile-what clamped fit-exempt" dir={textDirection(what ?? '')}>
             {what}
           </p>
           <p class="tile-foot fit-exempt">

@@ -1,5 +1,6 @@
 // Shows a pasted list as it was read, with the lines that were left out and the other ways to read it.
 
+import { textDirection } from '../../../shared/text_direction.js';
 import { Button } from '../../components/button.jsx';
 import { useI18n } from '../../components/context.js';
 import { Checkbox } from '../../components/fields.jsx';
@@ -12,7 +13,7 @@ import { Chip } from '../../components/text.jsx';
 export function ListOptions({ options }) {
   const { t } = useI18n();
   return (
-    <ol class="list-options" data-part="list-options" dir="auto">
+    <ol class="list-options" data-part="list-options" dir={textDirection(options.map(({ text }) => text).join(' '))}>
       {options.map(({ text, detail, is_repeat }, at) => (
         <li key={at}>
           <span>{text}</span> <Chip class="chip-kept" text={is_repeat && t('list_repeat')} />
