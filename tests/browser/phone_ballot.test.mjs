@@ -153,7 +153,7 @@ inEachEngine(
       });
 
     for (const name of ['dots', 'quadratic'])
-      test(`gives no point for a tap on the count or on a disabled minus (${name})`, async (t) => {
+      test(`gives no point for a tap on the count, on a disabled minus or just beside it (${name})`, async (t) => {
         const { running } = await openVote(t, name, { params: name === 'dots' ? { dots: 5 } : { credits: 20 } }),
           phone = await phoneAt(place, t, running, { touch: true }),
           targets = await boxesOf(phone, '[data-option="design"] :is([data-action="minus"], [data-points])');
@@ -163,6 +163,12 @@ inEachEngine(
           await phone.page.raw.touchscreen.tap(x + width / 2, y + 3);
           await phone.page.raw.touchscreen.tap(x + 2, y + height - 3);
         }
+        const [[minus_x, minus_y, minus_width, minus_height], [count_x]] = targets;
+        for (const gap of [6, 20])
+          await phone.page.raw.touchscreen.tap(
+            minus_x < count_x ? minus_x - gap : minus_x + minus_width + gap,
+            minus_y + minus_height / 2,
+          );
         await phone.marks({ points: { lab: 1 } });
         assert.deepEqual(await phone.marked(), { lab: 1 });
       });
