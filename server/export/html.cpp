@@ -1,5 +1,6 @@
 #include "server/export/html.hpp"
 
+#include "server/export/text_direction.hpp"
 #include "server/record/utf8.hpp"
 
 #include <algorithm>
@@ -48,7 +49,16 @@ std::string escaped(std::string_view text) {
     return safe;
 }
 
-std::string bdi(std::string_view text) { return "<bdi>" + escaped(text) + "</bdi>"; }
+namespace {
+
+// A browser goes by the first letter, so a mostly Arabic text that begins with a Latin name needs its direction.
+std::string bdi_start_tag(std::string_view text) {
+    return runs_right_to_left(text) && !begins_right_to_left(text) ? "<bdi dir=\"rtl\">" : "<bdi>";
+}
+
+}  // namespace
+
+std::string bdi(std::string_view text) { return bdi_start_tag(text) + escaped(text) + "</bdi>"; }
 
 std::string prose(std::string_view text) {
     constexpr std::string_view isolates = "\u2066\u2067\u2068\u2069", end = isolates.substr(9);
@@ -69,7 +79,7 @@ std::string prose(std::string_view text) {
             html += "<bdi dir=\"ltr\">";
             ++open;
         } else if (isolates.find(mark) != std::string_view::npos) {
-            html += "<bdi>";
+            html += bdi_start_tag(text.substr(0, text.find(end)));
             ++open;
         } else {
             html += escaped(mark);  // another character of the same block

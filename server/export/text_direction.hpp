@@ -26,11 +26,27 @@ inline std::optional<bool> letter_direction(std::string_view character) {
     return std::nullopt;
 }
 
-// By the first letter. Text without letters, such as a number, runs from left to right.
-inline bool runs_right_to_left(std::string_view text) {
+inline bool begins_right_to_left(std::string_view text) {
     for (std::size_t at = 0; at < text.size(); at += character_at(text, at).size())
         if (const auto direction = letter_direction(character_at(text, at))) return *direction;
     return false;
+}
+
+// Whether the first letter, most letters or most words run from right to left, as in web/shared/text_direction.js.
+// Text without letters, such as a number, runs from left to right.
+inline bool runs_right_to_left(std::string_view text) {
+    int letters_lead = 0;
+    int words_lead = 0;
+    bool is_in_word = false;
+    for (std::size_t at = 0; at < text.size(); at += character_at(text, at).size()) {
+        const char32_t code = first_character(text.substr(at)).value;
+        const bool is_arabic_digit = code >= 0x660 && code <= 0x669;
+        const auto direction = is_arabic_digit ? std::nullopt : letter_direction(character_at(text, at));
+        if (direction) letters_lead += *direction ? 1 : -1;
+        if (direction && !is_in_word) words_lead += *direction ? 1 : -1;
+        is_in_word = direction.has_value();
+    }
+    return begins_right_to_left(text) || letters_lead > 0 || words_lead > 0;
 }
 
 }  // namespace sawt::exporting

@@ -45,6 +45,13 @@ bool is_balanced(const std::string& html) {
 
 }  // namespace
 
+TEST_CASE("a mostly Arabic text runs from right to left, even if its first word is Latin") {
+    CHECK(bdi("ISO 9001 شهادة الجودة") == "<bdi dir=\"rtl\">ISO 9001 شهادة الجودة</bdi>");
+    CHECK(prose(isolated("ISO شهادة") + isolated("The word صوت")) ==
+        "<bdi dir=\"rtl\">ISO شهادة</bdi><bdi>The word صوت</bdi>");
+    CHECK(bdi("USD ١٢٠٠٠") == "<bdi>USD ١٢٠٠٠</bdi>");
+}
+
 TEST_CASE("the report has a sheet for every round of every kind of vote, in each language of the workshop") {
     running w(*canonical(tests::agenda_of_every_kind(SAWT_SAMPLE, SAWT_AGENDAS)));
     tests::hold(w, 11);

@@ -9,6 +9,9 @@ import { Chip } from '../../components/text.jsx';
 /** @typedef {import('./read_list.js').Choices} Choices */
 /** @typedef {import('./read_list.js').List} List */
 
+/** @param {string} text */
+const classOf = (text) => (textDirection(text) === 'rtl' ? 'list-rtl' : undefined);
+
 /** @param {{options: import('./read_list.js').ListOption[]}} props */
 export function ListOptions({ options }) {
   const { t } = useI18n();
@@ -16,10 +19,10 @@ export function ListOptions({ options }) {
     <ol class="list-options" data-part="list-options" dir={textDirection(options.map(({ text }) => text).join(' '))}>
       {options.map(({ text, detail, is_repeat }, at) => (
         <li key={at}>
-          <span>{text}</span> <Chip class="chip-kept" text={is_repeat && t('list_repeat')} />
+          <span class={classOf(text)}>{text}</span> <Chip class="chip-kept" text={is_repeat && t('list_repeat')} />
           {detail && (
             <p class="small soft">
-              <span>{detail}</span>
+              <span class={classOf(detail)}>{detail}</span>
             </p>
           )}
         </li>
