@@ -5,6 +5,7 @@ import { test } from 'node:test';
 
 import { htmlText } from '../documents/html_text.mjs';
 import { poll } from '../support/agenda.mjs';
+import { slideTextsOf } from './documents.mjs';
 import { openWorkshop } from './vote_log.mjs';
 
 const NAMES = { lab: 'Laboratory', school: 'School', water: 'Water <b>works</b>', shop: 'Shop' };
@@ -63,6 +64,7 @@ test('a vote with its runoff, an annulled predecessor and a side question is one
   await day.act('void', { item: 'first-try', text: 'It was a test' });
   await day.hold('priorities', times(6, { points: { lab: 3, school: 1, shop: 1 } }));
   assert.match(await day.page(), /^Undecided: School, Shop are tied for one place$/m);
+  assert.match((await slideTextsOf(day))[1].texts.join(' '), /Summary.*1 objective.*School.* tied.*Shop.* tied/s);
 
   const runoff = poll('runoff', { options: optionsOf(['school', 'shop']), runoff_of: { item: 'priorities' } });
   await day.act('add', { what: runoff });

@@ -16,6 +16,15 @@ namespace sawt::exporting {
 
 namespace {
 
+// The options that could still become objectives, because they are tied or next in line for a vacant place.
+std::string undecided_sentences(const voice& in, const strategy_plan& plan) {
+    strategy_plan undecided;
+    for (const plan_loose_end& end : plan.open)
+        if (end.is == plan_loose_end::kind::tied || end.is == plan_loose_end::kind::vacant)
+            undecided.open.push_back(end);
+    return joined(open_issues(in, undecided).points, " ");
+}
+
 // "" if there are none.
 std::string objectives_sentence(const voice& in, const strategy_plan& plan) {
     std::vector<std::string> names;
@@ -169,7 +178,8 @@ strategy_part written_summary(const voice& in, const strategy_record& told, cons
 std::vector<std::string> summary_points(const voice& in, const strategy_plan& plan) {
     const std::string vision = vision_cell(in, plan).text;
     return without_empty({vision.empty() ? "" : in(words::pair, in(words::vision), isolated(vision)),
-        voters_sentence(in, plan), objectives_sentence(in, plan), projects_sentences(in, plan), total_text(in, plan)});
+        voters_sentence(in, plan), objectives_sentence(in, plan), undecided_sentences(in, plan),
+        projects_sentences(in, plan), total_text(in, plan)});
 }
 
 std::string question_text(const voice& in, const decision& of) {
