@@ -67,12 +67,16 @@ test('Results gives the question and the winners once, with three downloads, and
   assert.deepEqual(textsOf('[data-act="copy-result"]'), ['Copy the result']);
 
   const rows = resultRows(i18n, state.items.vote, tallyOf(state, 'vote'), { final: true, ranked: true });
-  assert.deepEqual(resultAsText(i18n, rows).split('\n'), [
+  assert.deepEqual(resultAsText(i18n, rows, 'Voted: 5').split('\n'), [
     `\t${QUESTION}\tPoints\tPeople`,
     '1\tLaboratory\t6\t2\tadopted',
     '2\tSchool\t4\t3\tadopted',
     "3\t'=1+1\t1\t1",
+    '\tVoted: 5',
   ]);
+  const headingOf = (caption) => resultAsText(i18n, { ...rows, caption }, '').split('\t')[1];
+  assert.equal(headingOf('ISO 9001 شهادة الجودة'), '\u200fISO 9001 شهادة الجودة');
+  assert.equal(headingOf('"Green" loans'), '\u2060"Green" loans');
 });
 
 test('a download names its language if the workshop has several', async (t) => {

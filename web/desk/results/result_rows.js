@@ -1,6 +1,7 @@
 // A vote's rows as the console lists and copies them. Pure.
 
 import { barsOf } from '../../shared/in_words.js';
+import { textDirection } from '../../shared/text_direction.js';
 
 /** @typedef {import('../../shared/bars.js').Model & {last_column?: string}} ResultRows */
 
@@ -18,21 +19,37 @@ export function resultRows(i18n, item, tally, how) {
   return { ...model, rows, last_column: i18n.t('result_people') };
 }
 
-/** An apostrophe keeps a spreadsheet from reading a text as a formula, or as the start of a quoted cell. @param {string} text */
-const asTextCell = (text) =>
-  text
+/** @param {string} text */
+const withoutDirectionMarks = (text) => text.replace(/[\u200e\u200f\u2066-\u2069]/gu, '');
+
+/**
+ * An apostrophe keeps a spreadsheet from reading a text as a formula, and an invisible word joiner from reading it as a quoted cell.
+ * A right-to-left mark gives its direction to a row whose mostly Arabic text begins with a Latin word.
+ * @param {string} text
+ */
+function asTextCell(text) {
+  const cell = withoutDirectionMarks(text)
     .replace(/\s+/gu, ' ')
     .trim()
-    .replace(/^(?=["=+@-])/u, "'");
+    .replace(/^(?=[=+@-])/u, "'")
+    .replace(/^(?=")/u, '\u2060');
+  return textDirection(cell) === 'rtl' ? `\u200f${cell}` : cell;
+}
 
-/** One line for each option, with tabs between its cells, under the question and the headings. @param {I18n} i18n @param {ResultRows} model */
-export function resultAsText(i18n, { caption, unit, last_column, rows }) {
+/**
+ * One line for each option, with tabs between its cells, between the headings and the turnout.
+ * @param {I18n} i18n @param {ResultRows} model @param {string} turnout
+ */
+export function resultAsText(i18n, { caption, unit, last_column, rows }, turnout) {
   const lines = [
     ['', asTextCell(caption), unit, ...(last_column ? [last_column] : [])],
     ...rows.map(({ mark, label, figure, share, lead, why }) => [
-      ...[mark, asTextCell(label.text), figure],
-      ...[share, lead && i18n.t('is_adopted'), why && asTextCell(why)].filter(Boolean),
+      withoutDirectionMarks(mark),
+      asTextCell(label.text),
+      withoutDirectionMarks(figure),
+      ...[share && withoutDirectionMarks(share), lead && i18n.t('is_adopted'), why && asTextCell(why)].filter(Boolean),
     ]),
+    ['', asTextCell(turnout)],
   ];
-  return lines.map((cells) => cells.join('\t').replace(/[\u200e\u200f\u2066-\u2069]/gu, '')).join('\n');
+  return lines.map((cells) => cells.join('\t')).join('\n');
 }

@@ -26,6 +26,7 @@ import { CategoryBoard } from '../ideas/category_board.jsx';
 import { HiddenTexts } from '../ideas/hidden_texts.jsx';
 import { Ideas } from '../ideas/ideas.jsx';
 import { ProjectGrid } from '../projects/grid.jsx';
+import { attendanceOf, turnoutWords } from '../state/turnout.js';
 import { roundOf, viewedRound } from '../state/ui.js';
 import { History, NoticeList, RoundSwitch } from './history.jsx';
 import { resultAsText, resultRows } from './result_rows.js';
@@ -61,6 +62,7 @@ export function VoteResult({ item: planned, tools = [] }) {
     has_options && !is_number && !has_grid && !by_group
       ? resultRows(i18n, item, tally, { final, ranked, shown, numbered: !shown && !final })
       : null;
+  const turnout = turnoutWords(i18n, item, attendanceOf(state, item, round));
   // The marks on the rows say it already, so only a screen reader gets the list of winners.
   const only_lists_winners = shown && !!rows && tally?.sheet?.says?.every(({ say }) => say === 'adopted');
   const is_growing = status === 'open' && !isSealed(item),
@@ -83,7 +85,7 @@ export function VoteResult({ item: planned, tools = [] }) {
           round={round}
           has_groups={has_groups}
           tools={tools}
-          copy={ui.mode === 'results' && shown && final && rows ? resultAsText(i18n, rows) : ''}
+          copy={ui.mode === 'results' && shown && final && rows ? resultAsText(i18n, rows, turnout) : ''}
           ranked={shown && has_options && !is_number && !by_group ? ranked : undefined}
         />
       </header>
