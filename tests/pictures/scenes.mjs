@@ -22,8 +22,15 @@ import { photograph } from './camera.mjs';
 /** @typedef {{context: object, server: object, lang: string, camera: import('./camera.mjs').Camera}} Setting */
 
 const TOUR = JSON.parse(read('server/agendas/hebron-sample.json'));
-/** The votes for each option of the tour's item `weakness`. */
-const VOTES = { design: 19, standards: 8, machines: 6, skills: 3 };
+/** The ballots in the tour's item `priorities`, each with the number of people who cast it. */
+const BALLOTS = [
+  [9, { laboratory: 3, training: 1, brand: 1 }],
+  [7, { training: 3, wastewater: 2 }],
+  [6, { laboratory: 2, brand: 2, export: 1 }],
+  [5, { 'design-centre': 3, finance: 1, shop: 1 }],
+  [5, { wastewater: 2, purchasing: 2, training: 1 }],
+  [4, { brand: 2, 'design-centre': 1, imports: 1, export: 1 }],
+];
 const PARTICIPANTS = 42;
 const DIALOG = 'dialog[open]';
 
@@ -124,10 +131,12 @@ async function liveVote(setting) {
     const stage = await openProjector(setting),
       desk = await openConsole(setting);
     await entersMode(desk, 'present');
-    await desk.opens('weakness');
-    const choices = Object.entries(VOTES).flatMap(([choice, count]) => Array(count).fill(choice));
-    choices.forEach((choice, at) => voters[at].cast('weakness', { choice }));
-    await stage.showsCounts(VOTES);
+    await desk.opens('priorities');
+    const ballots = BALLOTS.flatMap(([count, points]) => Array(count).fill(points)),
+      totals = {};
+    ballots.forEach((points, at) => voters[at].cast('priorities', { points }));
+    for (const [id, points] of ballots.flatMap(Object.entries)) totals[id] = (totals[id] ?? 0) + points;
+    await stage.showsCounts(totals);
     await camera.save('console', desk);
     await camera.save('projector', stage);
 
@@ -136,13 +145,18 @@ async function liveVote(setting) {
       phones = [];
     await phone.page.viewport(360, 640);
     await phone.seesPaper();
-    await phone.marks({ choice: 'standards' });
+    await phone.marks({ points: { laboratory: 2, training: 1 } });
     for (const language of languages) {
       await phone.setsLanguage(language);
       phones.push(await photograph(phone));
     }
     await camera.saveTogether('languages', phones, { height: 640 });
     await camera.saveTogether('phone-and-projector', [projector, ...phones.slice(0, 2)], { height: 464 });
+
+    await desk.closes();
+    await entersMode(desk, 'results');
+    await desk.page.raw.waitForSelector(act('copy-result'));
+    await camera.save('results', desk);
   } finally {
     voters.forEach((voter) => voter.stop());
   }
@@ -262,7 +276,7 @@ export const SCENES = [
   { names: ['start-page', 'save-file', 'workspaces'], agenda: tour, play: startPage },
   { names: ['vote-form', 'translations'], agenda: tour, play: preparing },
   { names: ['meeting-rules'], agenda: assembly, play: meetingRules },
-  { names: ['console', 'projector', 'languages', 'phone-and-projector'], agenda: tour, play: liveVote },
+  { names: ['console', 'projector', 'languages', 'phone-and-projector', 'results'], agenda: tour, play: liveVote },
   { names: ['voting-cards'], agenda: tour, play: votingCards },
   { names: ['paper-pile'], agenda: tour, play: paperPile },
   { names: ['sorting', 'group-work', 'priorities', 'ideas-to-plan', 'plan-mode'], play: strategyDay },
