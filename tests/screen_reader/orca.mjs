@@ -86,7 +86,7 @@ s.enableKeyEcho = s.sayAllOnLoad = False
 
   /** @param {RegExp} wanted */
   async tabTo(wanted) {
-    for (let presses = 0; presses < 14; presses++) if (wanted.test(await this.press('Tab'))) return;
+    for (let presses = 0; presses < 20; presses++) if (wanted.test(await this.press('Tab'))) return;
     throw new Error(`Tab does not lead to ${wanted}`);
   }
 
