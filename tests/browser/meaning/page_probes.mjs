@@ -148,7 +148,7 @@ export function readHtmlResult(selector) {
       colour: point?.colour ?? (bar && colourOf(bar)),
       parts: parts.map((part) => ({ from: boxOf(part).left, to: boxOf(part).right, colour: colourOf(part) })),
       point,
-      is_marked: all(row, '.bar-sign').length > 0 || row.matches('.row[data-lead]'),
+      is_marked: row.innerText.includes('★') || all(row, '.bar-sign').length > 0 || row.matches('.row[data-lead]'),
     };
   }
   const [list] = all(root, '.bars, ol.rows, .outcome-table, table.result');
