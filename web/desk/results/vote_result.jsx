@@ -63,8 +63,9 @@ export function VoteResult({ item: planned, tools = [] }) {
       ? resultRows(i18n, item, tally, { final, ranked, shown, numbered: !shown && !final })
       : null;
   const turnout = turnoutWords(i18n, item, attendanceOf(state, item, round));
-  // The marks on the rows say it already, so only a screen reader gets the list of winners.
-  const only_lists_winners = shown && !!rows && tally?.sheet?.says?.every(({ say }) => say === 'adopted');
+  // In Results, the marks on the rows give the winners, so only a screen reader gets their list.
+  const only_lists_winners =
+    ui.mode === 'results' && shown && !!rows && tally?.sheet?.says?.every(({ say }) => say === 'adopted');
   const is_growing = status === 'open' && !isSealed(item),
     heading = by_tables ? 'working_groups' : final ? 'result' : is_growing ? 'so_far' : 'the_options';
   const is_cut = (shown && !!result?.untold) || (!is_waiting && !by_tables && tally?.short),
