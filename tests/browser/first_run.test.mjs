@@ -81,7 +81,8 @@ inEachEngine(
       await phone.seesPaper();
       await phone.votes({ choice: 'decisions' });
       await stage.showsCounts({ ideas: 0, decisions: 1, contacts: 0 });
-      await until('the bar has grown', async () => (await barLength()) > 300);
+      await until('the bar has grown', async () => (await barLength()) > 40);
+      assert.ok((await barLength()) < 100, 'the first vote takes a tenth of the scale');
       assert.deepEqual(
         [desk, stage, phone].flatMap(({ page }) => page.errors),
         [],
