@@ -75,11 +75,11 @@ test('the strategy and its slides say where the organisers overruled a review', 
   assert.doesNotMatch(await text('strategy.docx?version=2'), /a review/);
 });
 
-test('someone who joined after the approval is in the minutes, but did not make the strategy', async (t) => {
+test('someone who only joined after the last vote is not a participant in the strategy or the minutes', async (t) => {
   const { text } = await open(t);
   for (const file of ['strategy.docx', 'strategy.docx?version=2', 'strategy.pptx'])
     assert.match(await text(file), /^3 people took part/m);
-  assert.match(await text('minutes.docx'), /Participants: 4/);
+  assert.match(await text('minutes.docx'), /Participants: 3 /);
 });
 
 test('the command line, on another day, writes the same bytes as the server', async (t) => {
