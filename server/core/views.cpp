@@ -100,6 +100,7 @@ void add_vote_settings(const disclosure::vote_settings& vote, json& view) {
     for (const auto& [word, on] : vote.hide_requests)
         view["hide_requests"].push_back({{"word", word}, {"item", on.item}, {"text", to_json(on.text)}});
     if (!vote.hidden_options.empty()) view["hidden_options"] = vote.hidden_options;
+    if (!vote.placeholders.empty()) view["placeholders"] = vote.placeholders;
     view["method"] = vote.method;
     if (const method_traits* traits = traits_of(vote.method))
         view["form"] = {{"ballot", to_text(traits->ballot)}, {"result", to_text(traits->result)},

@@ -49,6 +49,10 @@ bool is_option_hidden(const workshop& state, const item_state& vote, const optio
     return are_all_hidden;
 }
 
+bool is_option_sent(const workshop& state, const item_state& vote, const option& one, audience who) {
+    return is_staff(who) || !is_option_hidden(state, vote, one);
+}
+
 bool share_a_wording(const local_text& a, const local_text& b) {
     return std::any_of(a.by_language.begin(), a.by_language.end(), [&](const auto& one) {
         return std::any_of(
@@ -159,6 +163,11 @@ vote_settings visible_item::settings() const {
     for (const vote_round& one : item_->rounds) vote.quorums.push_back(one.box->entitled().quorum.value_or(0));
     if (std::adjacent_find(vote.quorums.begin(), vote.quorums.end(), std::not_equal_to<>()) == vote.quorums.end())
         vote.quorums.clear();
+    for (std::size_t i = 0; item_->as_logged != nullptr && i < plan.options.size(); ++i) {
+        const option& one = plan.options[i];
+        if (one.text != item_->as_logged->options.at(i).text && is_option_sent(*state_, *item_, one, who_))
+            vote.placeholders.push_back(one.id);
+    }
     if (who_ == audience::assistant)
         for (const std::string& term : item_->hide_requests) vote.hide_requests.emplace(term, ballot_text{});
     if (is_staff(who_)) {
@@ -182,7 +191,7 @@ std::vector<visible_option> visible_item::options() const {
     std::vector<visible_option> all;
     all.reserve(item_->plan.options.size());
     for (const option& one : item_->plan.options)
-        if (is_staff(who_) || !is_option_hidden(*state_, *item_, one))
+        if (is_option_sent(*state_, *item_, one, who_))
             all.push_back({one.id, one.text, one.detail, one.answers, one.image, visible_sources(*state_, one, who_),
                 one.objective});
     return all;

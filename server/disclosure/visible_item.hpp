@@ -54,7 +54,8 @@ struct vote_settings {
     const std::string* own_params = nullptr;
     bool has_own_secrecy = false;
 
-    std::vector<rational> quorums{};  // by round, with 0 for none; empty if all rounds have the same
+    std::vector<rational> quorums{};          // by round, with 0 for none; empty if all rounds have the same
+    std::vector<std::string> placeholders{};  // the ids of the options whose text is hidden
 };
 
 struct visible_option {

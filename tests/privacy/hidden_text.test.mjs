@@ -55,10 +55,29 @@ test('a hidden idea leaves every option that repeats it, and comes back when it 
   await day.act('add', { what: poll('waiting', { options: copies }) });
   for (const word of [PHONE, 'rat']) await hide(day, word);
   const { first, second, waiting } = await verifiedItems(day);
-  for (const vote of [first, second, waiting])
+  for (const vote of [first, second, waiting]) {
     assert.deepEqual(textsOf(vote), ['[… 1]', '[… 2]', '[… 3]', 'A strategy']);
+    assert.deepEqual(vote.placeholders, ['a', 'b', 'c']);
+  }
   for (const word of [PHONE, 'rat']) await day.act('uncover', { item: 'ideas', word });
-  assert.deepEqual(textsOf((await verifiedItems(day)).second), textsOf({ options }));
+  const restored = (await verifiedItems(day)).second;
+  assert.deepEqual([textsOf(restored), restored.placeholders], [textsOf({ options }), undefined]);
+});
+
+test('a phone is told which options are placeholders, but not of a lookalike or an unopened vote', async (t) => {
+  const day = await afterIdeas(t, [PHONE]),
+    options = [
+      { id: 'a', text: PHONE, from: from('ideas', PHONE) },
+      { id: 'b', text: '[… 2]' },
+    ],
+    placeholdersIn = async (id) =>
+      (await connect(day.server)).welcome.workshop.items.find((one) => one.id === id).placeholders;
+  await day.act('add', { what: poll('waiting', { options }) });
+  await hold(day, poll('held', { options }));
+  await hide(day, PHONE);
+  assert.deepEqual(await placeholdersIn('held'), ['a']);
+  await day.act('show', { item: 'waiting' });
+  assert.equal(await placeholdersIn('waiting'), undefined);
 });
 
 test('a title that quotes it changes on a phone at once', async (t) => {

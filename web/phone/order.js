@@ -3,6 +3,7 @@
 
 /** @typedef {import('../shared/wire.js').Item} Item */
 /** @typedef {import('../shared/wire.js').Option} Option */
+/** @typedef {{option: Option, number: number, is_hidden: boolean}} Row */
 
 /** What makes this phone's order its own; it is known before the server is. @param {import('../shared/storage.js').Storage} storage @returns {string} */
 export function seedOf(storage) {
@@ -10,9 +11,13 @@ export function seedOf(storage) {
   return storage.get('seed');
 }
 
-/** @param {Item} item @param {string} seed @returns {{option: Option, number: number}[]} */
+/** The options in the agenda's order. @param {Item} item @returns {Row[]} */
+export const optionRows = ({ options = [], placeholders = [] }) =>
+  options.map((option, i) => ({ option, number: i + 1, is_hidden: placeholders.includes(option.id) }));
+
+/** @param {Item} item @param {string} seed @returns {Row[]} */
 export function shownOptions(item, seed) {
-  const listed = (item.options ?? []).map((option, i) => ({ option, number: i + 1 }));
+  const listed = optionRows(item);
   if (!item.shuffle) return listed;
   const random = generator(`${seed}/${item.id}`);
   for (let i = listed.length - 1; i > 0; i--) {

@@ -2,13 +2,12 @@
 // there. A touch is shown before anything travels. The paper keeps no state of its own.
 
 import { el, keyed, setAttr, setClass, setShown, setText, setWords, svg } from '../shared/dom.js';
-import { isHiddenOption } from '../shared/hidden_option.js';
 import { shownOptions } from './order.js';
 
 /** @typedef {import('./kinds.js').I18n} I18n */
 /** @typedef {import('./kinds.js').Item} Item */
 /** @typedef {import('./kinds.js').Ballot} Ballot */
-/** @typedef {{option: import('./kinds.js').Option, number: number}} Row */
+/** @typedef {import('./order.js').Row} Row */
 
 const LONG_TEXT = 64; // characters: more would take four lines beside a stepper
 
@@ -57,10 +56,10 @@ export function textElements() {
 }
 
 /** @param {I18n} i18n @param {Element} node @param {Row} row */
-export function showText(i18n, node, { option, number }) {
+export function showText(i18n, node, { option, number, is_hidden }) {
   const text = /** @type {HTMLElement} */ (node.querySelector('.option-text')),
     [name, detail] = text.children,
-    more = isHiddenOption(i18n.pick(option.text).text) ? i18n.t('write_hidden') : option.detail;
+    more = is_hidden ? i18n.t('write_hidden') : option.detail;
   setAttr(text, 'data-image', !!option.image);
   for (const badge of node.querySelectorAll('.ballot-number')) setText(badge, i18n.number(number));
   setWords(name, i18n.pick(option.text));

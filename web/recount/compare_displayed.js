@@ -28,7 +28,7 @@ export const NOT_DISPLAYED = {
     // For running the vote on phones and the projector.
     'shuffle results batch seconds ends then covered previous chart reasons current replaces replaced_by',
     // For hiding responses.
-    'hide_requests hidden_options',
+    'hide_requests hidden_options placeholders',
     // For the plan and the documents, which are not verified here.
     'role roles assumed_role priorities implied_motion',
   ),

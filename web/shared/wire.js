@@ -149,6 +149,7 @@ export const SOURCES_MAX = 200;
  * @property {boolean} [priorities] whether the adopted options are the strategy's objectives, if the item says so
  * @property {{item: string, round: number}} [runoff_of] the round whose tie it settles
  * @property {string[]} [hidden_options] (facilitator, organiser) of an unopened vote: those made from hidden content, which the room is not sent
+ * @property {string[]} [placeholders] the options whose text is hidden
  * @property {Source} [based_on] (facilitator, organiser) the result that its options were made from, as it was then
  * @property {number} [stands] the round whose result is that of the item
  * @property {number} [current] the round that screens show

@@ -2,7 +2,6 @@
 
 import { useState } from 'preact/hooks';
 import { currentRound } from '../../shared/current_round.js';
-import { isHiddenOption } from '../../shared/hidden_option.js';
 import { languageName } from '../../shared/language_choice.js';
 import { openCleanStart } from '../checklist/clean_start.jsx';
 import { hasOnlyTestPhones, isOwnTest } from '../checklist/own_test.js';
@@ -45,15 +44,15 @@ const unfinished = new Map();
 /** @param {Item} item */
 const keyOf = ({ id, title, options }) => JSON.stringify([id, title, options]);
 
-/** @param {Desk} desk @param {Pick<Item, 'title' | 'options'>} vote @returns {Edit} */
-function editOf({ i18n }, { title, options = [] }) {
-  const entries = options.map((option) => entryOf(option, (text) => i18n.pick(text).text));
-  return { title, list: listOf(entries.filter(({ text }) => !isHiddenOption(text))) };
+/** @param {Desk} desk @param {Pick<Item, 'title' | 'options' | 'placeholders'>} vote @returns {Edit} */
+function editOf({ i18n }, { title, options = [], placeholders = [] }) {
+  const shown = options.filter(({ id }) => !placeholders.includes(id));
+  return { title, list: listOf(shown.map((option) => entryOf(option, (text) => i18n.pick(text).text))) };
 }
 
 /** Opens the dialog with wording that was typed elsewhere. @param {Desk} desk @param {Item} item @param {Pick<Item, 'title' | 'options'>} reworded */
 export function voteAgainWith(desk, item, reworded) {
-  unfinished.set(keyOf(item), { ...editOf(desk, reworded), choice: 'options' });
+  unfinished.set(keyOf(item), { ...editOf(desk, { ...item, ...reworded }), choice: 'options' });
   setTimeout(desk.dialogs.round, 0, item);
 }
 

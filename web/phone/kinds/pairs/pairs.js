@@ -2,6 +2,7 @@
 // a voter may stop at any time and what was said counts. Which pairs come is balanced (duel.js).
 
 import { el, setAttr, setShown, setText } from '../../../shared/dom.js';
+import { optionRows } from '../../order.js';
 import { showText, textElements } from '../../paper.js';
 import { lastCall } from '../last_call.js';
 import { fittingPairs, judged, nextPair, pairCount, pairsOf } from './duel.js';
@@ -91,7 +92,7 @@ function createPaper(i18n, _, hand) {
     update(item, ballot, seed) {
       const pair = nextPair(item, ballot, seed),
         fresh = String(pair) !== String(now);
-      numbers = new Map((item.options ?? []).map((option, i) => [option.id, { option, number: i + 1 }]));
+      numbers = new Map(optionRows(item).map((row) => [row.option.id, row]));
       now = pair;
       setText(legend, i18n.t('which_first'));
       setShown(duel, !!pair);
