@@ -1,5 +1,6 @@
 // Everything that each audience can ask a workshop for. A probe returns text, changes nothing and may be repeated.
 
+import { until } from '../support/until.mjs';
 import { IMAGE, ITEMS, tokenOf } from './workshop_day.mjs';
 import { nameOf, routes } from './routes.mjs';
 
@@ -73,34 +74,44 @@ export class Audience {
   /** @param {World} world @param {{type: string}} message */
   say = (world, message) => world.ask(this.#lines.get(world).asker, message);
 
+  /** @param {World} world @returns {Map<string, any>} the last pushed message about each round */
+  #newest = (world) =>
+    new Map(
+      this.heard(world)
+        .filter(({ type }) => SUPERSEDED.includes(type))
+        .map((message) => [`${message.type} ${message.item} ${message.round}`, message]),
+    );
+
   /**
    * A tally has the previous result until a slow count finishes. The server then sends it again, but not to a watcher
-   * whose projector has moved on, so a watcher's results are compared only if they count the same number of ballots.
+   * whose projector has moved on.
+   * @param {World} world
    */
-  #isSameMoment(one, other) {
-    if (!other || one.entry !== other.entry) return false;
-    const counted = [one, other].map(({ result }) => result?.turnout?.counted);
-    return this.name !== 'watcher' || counted.includes(undefined) || counted[0] === counted[1];
+  async waitForCounts(world) {
+    if (!this.#lines.get(world)?.asker) return;
+    const isCounted = ({ ballots, since = 0, result }) => !result || result.turnout.ballots === ballots - since,
+      talliesNow = async () => {
+        const { tallies } = await this.say(world, this.#hello(world)),
+          pushed = this.#newest(world);
+        return tallies.flatMap((one) => [one, pushed.get(`tally ${one.item} ${one.round}`) ?? one]);
+      };
+    await until(`the ${this.name} has finished counts`, async () => (await talliesNow()).every(isCounted), {
+      tell: talliesNow,
+    });
   }
 
   /** @param {World[]} worlds @returns {Probe[]} */
   socketProbes(worlds) {
     if (!credentialsOf(this.name, worlds[0]).hello) return [];
     const probe = (name, ask) => ({ name, ask: async (world) => ({ text: JSON.stringify(await ask(world)) }) });
-    const newest = (world) =>
-      new Map(
-        this.heard(world)
-          .filter(({ type }) => SUPERSEDED.includes(type))
-          .map((message) => [`${message.type} ${message.item} ${message.round}`, message]),
-      );
     return [
       probe('welcome', (world) => this.say(world, { ...this.#hello(world), also: ITEMS })),
       probe('pushed messages', (world) =>
         this.heard(world).filter(({ type }) => type !== 'welcome' && ![...TIMED, ...SUPERSEDED].includes(type)),
       ),
       probe('pushed tallies', (world) => {
-        const other = newest(worlds[1 - world.index]);
-        return [...newest(world)].filter(([subject, one]) => this.#isSameMoment(one, other.get(subject))).sort();
+        const other = this.#newest(worlds[1 - world.index]);
+        return [...this.#newest(world)].filter(([subject, { entry }]) => other.get(subject)?.entry === entry).sort();
       }),
     ];
   }

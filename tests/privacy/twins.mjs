@@ -47,6 +47,12 @@ export class Twins {
     return Promise.all(this.worlds.map(step));
   }
 
+  /** Call it before a command that may move the projector, which the watcher follows. */
+  async waitForWatcher() {
+    const watcher = this.audiences.find(({ name }) => name === 'watcher');
+    await Promise.all(this.worlds.map((world) => watcher?.waitForCounts(world)));
+  }
+
   /** Compares the answers to a step that cannot be repeated. @param {string} name @param {object[]} answers */
   expectSame(name, answers) {
     const texts = answers.map((answer, index) => this.worlds[index].comparable(JSON.stringify(answer)));

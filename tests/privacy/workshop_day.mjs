@@ -117,6 +117,7 @@ export class WorkshopDay {
   async #try(command) {
     const id = this.#newId(),
       of = typeof command === 'function' ? command : () => command;
+    await this.twins.waitForWatcher();
     this.twins.step = JSON.stringify(of(this.twins.worlds[0])).slice(0, 100);
     const answers = await this.twins.both((world) => world.ask(world.desk, { type: 'act', id, ...of(world) }));
     this.twins.expectSame('facilitator: the answer to a command', answers);
