@@ -4,37 +4,10 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 
+import { ROOMS, castBallots, checkVoteLogCsv, checkVoteLogWorkbook, totalsOf } from './room/main_job.mjs';
 import { Phone, Stage } from './room/people.mjs';
-import { readCsv } from './room/recount.mjs';
 import { arrivesInConsole, openStartPage } from './room/start_page.mjs';
 import { inEachEngine, server, voters } from './room/suite.mjs';
-import { named, readSheets } from './room/taken_home.mjs';
-
-const ROOMS = [
-  {
-    size: 8,
-    lang: 'ar',
-    question: 'بماذا يبدأ قطاعنا؟',
-    options: [
-      'مختبر فحص',
-      'مركز تصميم',
-      'تدريب مهني',
-      'معالجة المياه',
-      'علامة جماعية',
-      'التصدير',
-      'شراء جماعي',
-      'شهادة ISO',
-    ],
-  },
-  {
-    size: 40,
-    lang: 'en',
-    question: 'What should our sector do first?',
-    options: ['Laboratory', 'Design centre', 'Training', 'Water treatment', 'Brand', 'Export', 'Purchasing', 'Finance'],
-  },
-];
-
-const sum = (cells) => cells.reduce((total, cell) => total + Number(cell ?? 0), 0);
 
 /** Clicks a control that needs no scrolling and is in no menu. */
 async function clicksInSight({ page }, act) {
@@ -71,19 +44,12 @@ inEachEngine(
           others = await voters(t, running, Array(size - 1).fill(null));
         await clicksInSight(desk, 'open');
 
-        const ids = options.map((_, at) => `o${at + 1}`),
-          ballots = [{ o1: 3, o2: 2 }],
-          totals = () => ids.map((id) => sum(ballots.map((points) => points[id]))),
-          showsEveryBallot = () => stage.showsCounts(Object.fromEntries(totals().map((total, at) => [ids[at], total])));
+        const ballots = [{ o1: 3, o2: 2 }],
+          showsEveryBallot = () => stage.showsCounts(totalsOf(options, ballots));
         await phone.seesPaper();
         await phone.votes({ points: ballots[0] });
         await showsEveryBallot();
-        others[0].cast('priorities', { points: { o8: 3 } }); // this voter changes their mind
-        await others[0].settled();
-        for (const [at, voter] of others.entries()) {
-          ballots.push({ [ids[at % 3]]: 3, [ids[3 + (at % 5)]]: 1 + (at % 2) });
-          voter.cast('priorities', { points: ballots.at(-1) });
-        }
+        ballots.push(...(await castBallots(others)));
         await showsEveryBallot();
         await desk.seesTextIn('[data-act="close"]', 'Everyone has voted');
         await clicksInSight(desk, 'close');
@@ -91,33 +57,15 @@ inEachEngine(
         await showsEveryBallot();
         await clicksInSight(desk, 'to-records');
 
-        const sheets = await readSheets(await downloads(desk, 'download-votes')),
-          { data } = sheets[0],
-          header = data.find((row) => row.includes(options[0])),
-          rows = data.filter(([first]) => typeof first === 'number'),
-          columnSums = (some) => options.map((name) => sum(some.map((row) => row[header.indexOf(name)])));
-        assert.deepEqual([sheets.length, rows.length], [1, size]);
-        assert.deepEqual(columnSums(rows), totals());
-        assert.deepEqual(columnSums([data[data.indexOf(rows.at(-1)) + 1]]), totals(), 'the row of totals');
-        assert.ok(
-          data
-            .flat()
-            .join()
-            .includes(/\w{4}-\w{4}/.exec(await stage.fact('check'))[0]),
-          'the projected check code',
-        );
+        const vote = { options, ballots, check: await stage.fact('check') };
+        await checkVoteLogWorkbook(await downloads(desk, 'download-votes'), vote);
 
         assert.equal(await desk.page.raw.locator('[data-part="file-language"]').count(), 0, 'it has one language');
         await clicksInSight(desk, 'download-pdf');
         const printed = desk.page.raw.frameLocator('[data-part="printed-report"]');
         assert.equal(await printed.locator('.one-page h1').textContent(), question);
 
-        const lines = named(readCsv(String(await downloads(desk, 'download-votes-csv'))));
-        assert.equal(lines.length, size * options.length);
-        assert.deepEqual(
-          options.map((name) => sum(lines.filter(({ option }) => option === name).map(({ counted }) => counted))),
-          totals(),
-        );
+        checkVoteLogCsv(await downloads(desk, 'download-votes-csv'), vote);
         assert.deepEqual(
           [desk, stage, phone].flatMap(({ page }) => page.errors),
           [],

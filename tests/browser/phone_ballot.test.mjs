@@ -11,6 +11,7 @@ import { Link } from './room/link.mjs';
 import { Phone } from './room/phone.mjs';
 import { recount } from './room/recount.mjs';
 import { settle } from './room/settle.mjs';
+import { few } from './room/sampling.mjs';
 import { atEnd, facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
 const SLIDE = { id: 'slide', kind: 'slide', title: 'A slide' };
@@ -80,18 +81,22 @@ const ballotsIn = async (running) =>
 const seesResultsModule = (phone) =>
   phone.sees('the results module has come', () => !!document.querySelector('.position'));
 
-inEachEngine('a field for points', (place) => {
-  test('replaces its number with the typed one', async (t) => {
-    const { running } = await openVote(t, 'allocation'),
-      phone = await phoneAt(place, t, running),
-      field = '[data-option="lab"] input[data-points]';
-    for (const digit of ['5', '3']) {
-      await phone.click(field);
-      await phone.page.typeAtCursor(`${digit}\n`);
-      assert.equal(await phone.valueIn(field), digit);
-    }
-  });
-});
+inEachEngine(
+  'a field for points',
+  (place) => {
+    test('replaces its number with the typed one', async (t) => {
+      const { running } = await openVote(t, 'allocation'),
+        phone = await phoneAt(place, t, running),
+        field = '[data-option="lab"] input[data-points]';
+      for (const digit of ['5', '3']) {
+        await phone.click(field);
+        await phone.page.typeAtCursor(`${digit}\n`);
+        assert.equal(await phone.valueIn(field), digit);
+      }
+    });
+  },
+  few('chromium', 'webkit'),
+);
 
 inEachEngine('a ballot with steppers', (place) => {
   test('is filled in and submitted by keyboard alone', async (t) => {

@@ -14,6 +14,7 @@ import { until } from '../support/until.mjs';
 import { startGroup } from './engines/webkit.mjs';
 import { Desk } from './room/people.mjs';
 import { Person } from './room/person.mjs';
+import { fontsWhenPrinting } from './room/printing.mjs';
 import { few } from './room/sampling.mjs';
 import { atEnd, inEachEngine } from './room/suite.mjs';
 
@@ -30,24 +31,6 @@ async function closedVote(t) {
   await day.vote('v', Array(13).fill({ points: { o0: 3, o1: 2 } }));
   await day.act('close', { item: 'v' });
   return day.server;
-}
-
-/** Runs in the page. Replaces `print`, also in later frames, with a function that keeps the state of the fonts in `window.printed`. */
-function recordPrints() {
-  /** @param {Window} view */
-  const replacePrint = (view) =>
-    (view.print = () => {
-      window.printed = [...view.document.fonts].map(({ status, unicodeRange }) => ({ status, unicodeRange }));
-    });
-  replacePrint(window);
-  document.addEventListener('load', ({ target }) => target.contentWindow && replacePrint(target.contentWindow), true);
-}
-
-/** @param {Person} person @param {string} button @returns {Promise<{status: string, unicodeRange: string}[]>} */
-async function fontsWhenPrinting(person, button) {
-  await person.page.eval(recordPrints);
-  await person.click(button);
-  return person.sees('the page prints', () => window.printed);
 }
 
 inEachEngine(

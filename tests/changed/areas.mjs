@@ -3,7 +3,7 @@
 /** The files of tests/browser, by subject. A file can have several. */
 export const SUBJECTS = {
   start: `before_the_day beyond_the_room desktop_app documented_hooks first_run join_address main_job sample start_page
-    templates workspaces`,
+    main_job_other_engines templates workspaces`,
   prepare: `before_the_day cards_console console_modes console_presenting console_settings console_survey deck_import first_run
     languages list_corrections main_job meeting_rules prepare prepare_undo presenting templates`,
   present: `assistant carrying closing_by_hand console_modes console_presenting desk desk_rounds door ideas live_results main_job idea_board
@@ -11,14 +11,14 @@ export const SUBJECTS = {
   plan: 'console_follow_up plan plan_choices plan_mode plan_review project_grid stage_follow_up',
   phone: `audience_questions ballot_encryption card_voting category_board closing_by_hand killed kinds languages links main_job meaning
     networks own_ways partly_told parts phone_ballot phone_drafts phone_following phone_forms phone_reminder reasons_and_numbers receipts secrecy slide_images
-    documented_hooks survey_answering table_writing tablet voting writing`,
+    documented_hooks main_job_other_engines survey_answering table_writing tablet voting writing`,
   projector: `audience_questions category_board chart_images charts counting_up gliding ideas live_results main_job meaning
     documented_hooks pairs partly_told pictures plan reasons_and_numbers slide_images stage_follow_up stage_text tables templates wall`,
   results:
     'chart_images console_modes documented_hooks every_act main_job meaning idea_board print_fonts result_notes secrecy sharing verify_now',
   verification: 'check check_cards compare every_act plan_choices receipts verify_now',
   exports:
-    'documented_hooks every_voice main_job meaning plan plan_mode print_fonts printed_result secrecy sharing take_home',
+    'documented_hooks every_voice main_job meaning plan plan_mode main_job_other_engines print_fonts printed_result secrecy sharing take_home',
   plain: 'plain plain_layout',
   connections: 'answers beyond_the_room door join_address keys killed links networks',
   every_page: 'keys letters look notices old_browsers pages whole_workshop',
