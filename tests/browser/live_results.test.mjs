@@ -127,24 +127,6 @@ inEachEngine(
       for (const person of [stage, phone]) await reads(person, 'Next update after 2 more votes');
     });
 
-    test('a live vote warns the voter, and a frozen chart says what it lacks', async (t) => {
-      const running = await server(t, workshop(poll('live', { decides: false, results: 'live', batch: 1 }))),
-        stage = await Stage.open(await place.context(t), running, { lang: 'en' }),
-        phone = await openPhone(t, running),
-        remote = await facilitator(t, running),
-        [other] = await voters(t, running, [null]);
-      await remote.act('open', { item: 'live' });
-      await reads(phone, 'can reveal your answer');
-      other.cast('live', { choice: 'a' });
-      await stage.showsCounts({ a: 1, b: 0 });
-      await remote.act('freeze');
-      await phone.votes({ choice: 'b' });
-      for (const person of [stage, phone]) await reads(person, 'This chart shows 1 of 2 answers.');
-      assert.doesNotMatch(await phone.page.eval(() => document.body.innerText), /My vote|Receipt/);
-      await remote.act('thaw');
-      await reads(phone, 'My vote');
-    });
-
     test('a number without a unit has one error message, and Enter submits it', async (t) => {
       const year = poll('year', { method: 'number', options: [{ id: 'unit', text: '#' }], params: { max: 3000 } }),
         running = await server(t, workshop(year)),

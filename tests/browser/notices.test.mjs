@@ -1,10 +1,10 @@
-// Every page prints the notices that it is sent, whatever their kind.
+// Notices on the results page and in the console's preview. plan/screen_messages.test.mjs covers the other screens.
 
 import { test } from 'node:test';
 
 import { StrategyDay } from '../plan/strategy_day.mjs';
 import { poll } from '../support/agenda.mjs';
-import { Desk, Phone, Records, Stage } from './room/people.mjs';
+import { Desk, Records } from './room/people.mjs';
 import { inEachEngine } from './room/suite.mjs';
 
 /** Runs in the page: adds a notice to every round that arrives from now on. */
@@ -18,21 +18,19 @@ function injectNotice() {
 }
 
 inEachEngine('notices', (place) => {
-  test('a notice of an unknown kind is on the phone, the projector, the console and the results page', async (t) => {
+  test('a notice of an unknown kind is on the results page', async (t) => {
     const day = await StrategyDay.open(t, { languages: ['en'], items: [poll('vote', { decides: true })] }),
-      people = [];
-    for (const Page of [Phone, Stage, Desk, Records]) people.push(await Page.open(await place.context(t), day.running));
-    for (const { page } of people) await page.eval(injectNotice);
+      records = await Records.open(await place.context(t), day.running);
+    await records.page.eval(injectNotice);
     await day.holds(
       'vote',
       [...'aabab'].map((choice) => ({ choice })),
     );
-    for (const person of people)
-      await person.sees(`the notice (${person.constructor.name})`, () =>
-        [...document.querySelectorAll('[data-notice=unknown-kind]')].some(
-          (node) => node.checkVisibility() && node.textContent.includes('INJECTED'),
-        ),
-      );
+    await records.sees('the notice', () =>
+      [...document.querySelectorAll('[data-notice=unknown-kind]')].some(
+        (node) => node.checkVisibility() && node.textContent.includes('INJECTED'),
+      ),
+    );
   });
 
   test('the console draws a reopened vote’s chart, without the notices that only staff get', async (t) => {

@@ -1,16 +1,14 @@
-// Results of which a page has only a part, because they are long or move in steps: it says so, and has all of them in the end.
+// Results of which a page has only a part, because they are long: it says so, and has all of them in the end.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { books } from '../../web/words/books.js';
-import { kindsAgenda } from './room/kinds.mjs';
-import { Desk, Phone, Stage } from './room/people.mjs';
+import { Desk, Stage } from './room/people.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
 const said = books.get('ar');
-const reads = (person, text, wanted = true) =>
-  person.sees(`"${text}": ${wanted}`, ([words, is]) => document.body.innerText.includes(words) === is, [text, wanted]);
+const reads = (person, text) => person.sees(`"${text}"`, (words) => document.body.innerText.includes(words), text);
 
 inEachEngine(
   'a result that is partly told',
@@ -72,32 +70,6 @@ inEachEngine(
       await hasAll();
       assert.equal(fetched, 1);
       assert.ok(byWire.connection.messages.every((message) => Buffer.byteLength(JSON.stringify(message)) <= 32 * 1024));
-    });
-
-    test('of a live vote is said to lag on wall and phone, until the close', async (t) => {
-      const running = await server(t, { ...kindsAgenda({ results: 'live' }), settings: { group_limit: 5 } }),
-        byWire = await facilitator(t, running),
-        stage = await Stage.open(await place.context(t), running),
-        phone = await Phone.open(await place.context(t), running, { group: 'tanneries' });
-      await byWire.act('open', { item: 'plurality' });
-      await phone.seesPaper();
-      await phone.marks({ choice: 'lab' });
-      await phone.presses('send');
-      // Each wave ends where a batch fills, so the batches do not depend on when the server counts.
-      for (const [wave, ballots] of [
-        [4, 5],
-        [5, 10],
-      ]) {
-        for (const voter of await voters(t, running, Array(wave).fill('tanneries')))
-          voter.cast('plurality', { choice: 'lab' });
-        await byWire.connection.waitFor('a step', (message) => message.type === 'tally' && message.ballots === ballots);
-      }
-      const coverage = said.result.chart_covers.replace('{shown}', '5').replace('{cast}', '10');
-      for (const person of [stage, phone]) await reads(person, `${coverage} ${said.result.rest_at_close}`);
-      await phone.sees('my vote is not marked', () => !document.querySelector('.figure [data-mine]'));
-      await byWire.act('close', { item: 'plurality' });
-      for (const person of [stage, phone]) await reads(person, coverage, false);
-      await phone.sees('my vote is marked', () => !!document.querySelector('.figure [data-mine]'));
     });
   },
   ['chromium'],

@@ -1,0 +1,87 @@
+// What the projector, phone and console say beside a result, rendered from the state of a real server.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { poll } from '../support/agenda.mjs';
+import { Page } from '../support/page.mjs';
+import { renderConsole, renderPhone, renderProjector, visibleText } from '../support/screens.mjs';
+import { until } from '../support/until.mjs';
+import { openWorkshop } from './vote_log.mjs';
+
+/** A workshop with one open vote, its three pages, and nine more voters. */
+async function openVote(t, vote, more) {
+  const day = await openWorkshop(t, [poll('vote', vote)], Array(9).fill({}), more),
+    pages = {};
+  for (const role of ['stage', 'facilitator', 'voter']) {
+    pages[role] = await Page.open(day.server, { role, key: day.server.keys[role] });
+    t.after(() => pages[role].close());
+  }
+  await day.act('open', { item: 'vote' });
+  const { stage, facilitator, voter } = pages;
+  const render = async (change) => ({
+    projector: await renderProjector(change(await stage.reload())),
+    desk: await renderConsole(change(await facilitator.reload())),
+    phone: await renderPhone(change(await voter.reload()), 'en', { ballots: voter.ballots }),
+  });
+  return Object.assign(day, {
+    phoneVotes: (choice) => voter.request({ type: 'cast', item: 'vote', round: 1, ballot: { choice } }),
+    /** Waits until `check` passes, because the server may count in the background. `change` edits each page's state. */
+    shows: (check, change = (state) => state) =>
+      until('the screens pass the check', async () => {
+        check(await render(change));
+        return true;
+      }),
+  });
+}
+
+const says = (bodies, pattern) => bodies.forEach((body) => assert.match(visibleText(body), pattern));
+
+test('a notice of an unknown kind is on the phone, the projector and the console', async (t) => {
+  const day = await openVote(t, { decides: true }),
+    notice = { kind: 'unknown-kind', message: { say: 'notice_annulled_round', why: { text: 'INJECTED' } } };
+  for (const [voter, choice] of [...'aabab'].entries()) await day.cast(voter, 'vote', { choice });
+  for (const command of ['close', 'reveal']) await day.act(command, { item: 'vote' });
+  function addNotice(state) {
+    const copy = structuredClone(state);
+    copy.items.vote.rounds[0].notices = [notice];
+    return copy;
+  }
+  await day.shows((screens) => {
+    says(Object.values(screens), /INJECTED/);
+    assert.ok(Object.values(screens).every((body) => body.querySelector('[data-notice=unknown-kind]')));
+  }, addNotice);
+});
+
+test('a live vote warns the voter, and a frozen chart says what it lacks', async (t) => {
+  const day = await openVote(t, { decides: false, results: 'live', batch: 1 });
+  await day.shows(({ phone }) => says([phone], /can reveal your answer/));
+  await day.cast(0, 'vote', { choice: 'a' });
+  await day.shows(({ projector }) => assert.ok(projector.querySelector('[data-option="a"][data-count="1"]')));
+  await day.act('freeze');
+  await day.phoneVotes('b');
+  await day.shows(({ projector, phone }) => {
+    says([projector, phone], /This chart shows 1 of 2 answers\./);
+    assert.doesNotMatch(visibleText(phone), /My vote|Receipt/);
+  });
+  await day.act('thaw');
+  await day.shows(({ phone }) => says([phone], /My vote/));
+});
+
+test('a chart that moves in batches says how many ballots it shows, until the close', async (t) => {
+  const day = await openVote(t, { decides: true, results: 'live' }, { settings: { group_limit: 5 } });
+  await day.phoneVotes('a');
+  // Each wave ends where a batch fills, so the batches do not depend on when the server counts.
+  for (const voter of [0, 1, 2, 3]) await day.cast(voter, 'vote', { choice: 'a' });
+  await day.shows(({ projector }) => says([projector], /Voted: 5 of 10/));
+  for (const voter of [4, 5, 6, 7, 8]) await day.cast(voter, 'vote', { choice: 'a' });
+  await day.shows(({ projector, phone }) => {
+    says([projector, phone], /This chart shows 5 of 10 answers\. Closing shows the rest\./);
+    assert.equal(phone.querySelector('.figure [data-mine]'), null);
+  });
+  await day.act('close', { item: 'vote' });
+  await day.shows(({ projector, phone }) => {
+    for (const body of [projector, phone]) assert.doesNotMatch(visibleText(body), /This chart shows/);
+    assert.ok(phone.querySelector('.figure [data-mine]'), 'my vote is marked');
+  });
+});
