@@ -11,7 +11,7 @@ basic_packages=(browser tzdata fonts-noto-core fonts-noto-color-emoji) # all tha
 test_packages=("${basic_packages[@]}" chromium-headless-shell chromium fonts-wqy-microhei
     postgresql openssl openssh-client curl iproute2 poppler-utils zbar-tools libxml2-utils python3-translate)
 browser_packages=(firefox-esr webkit2gtk-driver xvfb python3-gi gir1.2-webkit2-4.1)
-lint_packages=(shellcheck clang-format) # and tidy_package
+lint_packages=(shellcheck clang clang-format) # and tidy_package
 
 os_release=/etc/os-release
 system_prefixes=/usr/local:/usr

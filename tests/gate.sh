@@ -46,12 +46,19 @@ lint_scripts() {
     report_checks
 }
 
+fuzz_sources() {
+    cmake --preset fuzz --log-level=WARNING >/dev/null &&
+        cmake --build build/fuzz --target sawt_words &&
+        node tests/lint/fuzz_sources.mjs build/fuzz
+}
+
 # lint_cpp PRESET: needs that build's compile commands and generated headers.
 lint_cpp() {
     local failed_checks=()
     check "layers" node tests/lint/layers.mjs
     check "C++ formatting" cpp_look
     check "each header alone" node tests/lint/includes.mjs "build/$1"
+    check "fuzz targets" fuzz_sources
     check "C++ lint" node tests/lint/tidy.mjs "build/$1"
     report_checks
 }
