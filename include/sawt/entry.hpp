@@ -215,7 +215,7 @@ struct act {
     std::string pile{};           // pile: its id
     std::vector<paper_ballot> papers{};  // pile
     std::optional<std::uint32_t>
-        present{};  // close, attendance: the number of people present, as the chair confirmed it
+        present{};  // close, attendance: the people present, as the chair confirmed. hands: the limit on votes
 
     // A participant's question or upvote, as opposed to a command that steers the workshop.
     bool is_from_voter() const { return what == deed::ask || what == deed::upvote; }

@@ -188,6 +188,7 @@ struct vote_round {
 
     bool had_cards_changed = false;   // some were issued or revoked while it was open
     std::uint64_t cards_present = 0;  // claimed when it closed
+    std::uint64_t hands_limit = 0;    // the highest number present that a show of hands was checked against
 
     std::optional<attendance> could_vote_earlier;  // at the close before it was reopened
 

@@ -6,6 +6,7 @@
 #include "server/record/state/command_table.hpp"
 #include "server/record/state/default_eligible.hpp"
 #include "server/record/state/pile_commands.hpp"
+#include "server/record/state/raised_hands.hpp"
 #include "server/record/state/word_languages.hpp"
 #include "server/record/counting/reason_category.hpp"
 #include "server/record/state/command_refusal.hpp"
@@ -135,6 +136,14 @@ decision decide_pile(const workshop& state, act command, const std::array<unsign
     return event(std::move(command));
 }
 
+// Earlier releases allow as many votes as devices hold cards, so the entry has the number present only if it needs
+// more.
+void add_card_limit(const workshop& state, const item_state* vote, act& hands) {
+    hands.with_cards = true;
+    if (vote != nullptr && !vote->rounds.empty() && raises_ballots_above(hands, vote->now(), state.voters()))
+        hands.present = card_holders_present(state);
+}
+
 }  // namespace
 
 event ballot_of(const workshop& state, actor who, cast asked) {
@@ -189,7 +198,7 @@ decision decide(const workshop& state, const actor& who, const act_request& aske
     if (done.what == deed::open && it != nullptr && asks_for_reasons(it->plan) &&
         options_asked_about(state, it->plan).empty())
         return refuse_command("no-reason-options", "reasons need a vote that has options and is no election");
-    done.with_cards = done.what == deed::hands && state.has_cards();
+    if (done.what == deed::hands && state.has_cards()) add_card_limit(state, it, done);
     if (done.what == deed::countdown) {
         if (!done.then) done.then = "warn";
         if (done.seconds && *done.seconds > 0) done.ends = now + *done.seconds;

@@ -22,7 +22,7 @@ export function releaseCards(cards) {
 }
 
 /** @param {Cards} cards */
-const validCards = ({ all }) => all.filter((card) => !card.revoked).length;
+export const validCards = ({ all }) => all.filter((card) => !card.revoked).length;
 
 /**
  * Fixes how many may vote in the item's current round, unless the agenda gives that number.

@@ -2,7 +2,7 @@
 
 import { secrecyOf } from '../shared/secrecy.js';
 import { attendanceAtClose, membersOf } from './attendance.js';
-import { changeCards, checkIn, releaseCards, updateEligible } from './cards.js';
+import { changeCards, checkIn, releaseCards, updateEligible, validCards } from './cards.js';
 import { correctAttendance } from './corrections.js';
 import { decisionOf, winnersByCount } from './decision.js';
 import { approvingOption } from './figures.js';
@@ -179,7 +179,8 @@ export function act(book, context, entry, code) {
     case 'hands':
       if (item.kind !== 'vote') return 'not-a-vote';
       if (context.has_cards !== (entry.cards === true)) return 'bad-act';
-      return raise(item, round, entry, context.has_cards ? membersOf(context).length : Infinity);
+      if (entry.present !== undefined && entry.present !== cardHoldersPresent(book)) return 'bad-act';
+      return raise(item, round, entry, context.has_cards ? (entry.present ?? membersOf(context).length) : Infinity);
     case 'project':
       return item.kind === 'vote' ? correctProject(item, entry) : 'not-a-vote';
     default:
@@ -336,8 +337,12 @@ function breakTie(item, { round: number = item.rounds.length, options = [], mode
   return null;
 }
 
+/** @param {Recount} book @returns {number | undefined} nothing without voting cards */
+const cardHoldersPresent = ({ items, context }) =>
+  context.has_cards ? Math.min(peopleNow(items.values(), context).of ?? 0, validCards(context.cards)) : undefined;
+
 /** So many hands for an option, in place of what was said of it before. @param {Item} item @param {Round} round @param {any} entry @param {number} most the voting cards present */
-function raise(item, round, { option: chosen, mode, count }, most) {
+function raise(item, round, { option: chosen, mode, count, present = 0 }, most) {
   if (item.method !== 'plurality' || !isValid(item, {}, '')) return 'bad-act';
   if (round.status !== 'open') return round.status === 'closed' ? 'closed' : 'not-open';
   const option = chosen ?? '',
@@ -347,6 +352,7 @@ function raise(item, round, { option: chosen, mode, count }, most) {
   if (added > 0 && ballotsOf(round) + added > most) return 'bad-act';
   if (count === 0) round.hands.delete(option);
   else round.hands.set(option, count);
+  round.hands_limit = Math.max(round.hands_limit ?? 0, present);
   forgetCount(round);
   return null;
 }

@@ -37,7 +37,7 @@ function* turnoutNotices(context, item, round) {
     basis = turnoutBasis(context, item, round),
     voters = attendanceOf(context, item, round).all,
     mistyped = mistypedIn(item, round),
-    { cards_present = 0 } = round;
+    cards_present = Math.max(round.cards_present ?? 0, round.hands_limit ?? 0);
   if (mistyped > 0) yield notice('typing-errors', { n: mistyped });
   if (isWeighted(item)) yield notice('weighted', { n: ballots });
   if (hands > 0) yield notice('raised-hands', { n: hands });

@@ -41,6 +41,7 @@ const NAME_BYTES_MAX = 320;
  * @property {number} [closed] the entry that closed it last
  * @property {number} [eligible] how many were entitled to vote, where the voting cards decide that
  * @property {number} [cards_present] voting cards that had been claimed when it closed
+ * @property {number} [hands_limit] the highest `present` of its `hands` entries
  * @property {boolean} [had_cards_changed] cards were issued or revoked while it was open
  * @property {number} [cut_off] online participants who had lost their connection when it closed
  * @property {string[]} [earlier_winners] what the count adopted before each reopening

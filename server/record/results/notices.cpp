@@ -182,8 +182,9 @@ private:
         if (cast.by_channel.hands > 0) add(kinds::raised_hands, {{"n", cast.by_channel.hands}});
         if (cast.basis == turnout_basis::eligible && cast.ballots > cast.voters)
             add(kinds::too_many_ballots, {{"a", cast.ballots}, {"b", cast.voters}});
-        if (state_.has_cards() && cast.by_channel.hands > 0 && cast.ballots > round_.cards_present)
-            add(kinds::more_than_cards, {{"a", cast.ballots}, {"b", round_.cards_present}});
+        const std::uint64_t cards_present = std::max(round_.cards_present, round_.hands_limit);
+        if (state_.has_cards() && cast.by_channel.hands > 0 && cast.ballots > cards_present)
+            add(kinds::more_than_cards, {{"a", cast.ballots}, {"b", cards_present}});
         if (round_.had_cards_changed && round_.box->entitled().quorum && cast.basis == turnout_basis::cards)
             add(kinds::cards_changed);
     }

@@ -190,7 +190,7 @@ act read_act(const json& from, deed what) {
     if (from.contains("without")) a.without = read_voters(from);
     if (from.contains("options")) a.texts = texts_of(from, "options");
     a.count = if_there<std::uint32_t>(from, "count", [&] { return whole_of(from, "count", number_max); });
-    if (takes_member(what, "present") && from.contains("present"))
+    if ((takes_member(what, "present") || what == deed::hands) && from.contains("present"))
         a.present = static_cast<std::uint32_t>(whole_of(from, "present", number_max));
     a.sealed = from.contains("sealed") && flag_of(from, "sealed");
     if (what == deed::project || what == deed::plan || what == deed::plan_register) {

@@ -185,7 +185,7 @@ std::uint32_t format_for_closing(const act& command) {
 }
 
 std::uint32_t format_for_hands(const act& command) {
-    if (command.mode) return 10;
+    if (command.mode || command.present) return 10;
     return command.with_cards ? 7 : 1;
 }
 

@@ -284,6 +284,7 @@ void workshop::take_hands(item_state& it, const act& done, applied& into) {
     round.box->take_back(raised, "", now, 1, false);
     round.box->add(raised, "", *done.count);
     now = *done.count;
+    round.hands_limit = std::max<std::uint64_t>(round.hands_limit, done.present.value_or(0));
     if (now == 0) round.hands.erase(option);
     into.counted_item = it.plan.id;
     into.counted_round = round.number;

@@ -1,6 +1,7 @@
 // How voting cards change a workshop: who may join, and how many are entitled to vote.
 #include "server/record/state/command_refusal.hpp"
 #include "server/record/state/pile_commands.hpp"
+#include "server/record/state/raised_hands.hpp"
 
 #include <sawt/workshop.hpp>
 
@@ -69,9 +70,9 @@ std::optional<refusal> workshop::check_voters_against_cards(const item_state& it
 
 // Lowering a count is always possible, also after more ballots have come from phones.
 std::optional<refusal> workshop::check_hands_against_cards(const act& command, const vote_round& round) const {
-    const auto earlier = round.hands.find(command.option.value_or(""));
-    const std::uint64_t before = earlier == round.hands.end() ? 0 : earlier->second, now = command.count.value_or(0);
-    if (!has_cards() || now <= before || round.ballots_told() - before + now <= voters()) return std::nullopt;
+    const bool has_true_number = !command.present || (has_cards() && *command.present == card_holders_present(*this));
+    const std::uint64_t limit = command.present ? *command.present : voters();
+    if (has_true_number && !(has_cards() && raises_ballots_above(command, round, limit))) return std::nullopt;
     return refusal{reason::bad_act, "hands-with-cards", {}};
 }
 
