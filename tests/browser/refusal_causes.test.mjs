@@ -11,7 +11,7 @@ import { facilitator, inEachEngine, server } from './room/suite.mjs';
 inEachEngine(
   'a refused command',
   (place) => {
-    test('is explained in Arabic after the console has switched to Arabic', async (t) => {
+    test('is explained in Arabic after the console has switched to Arabic, and a refused count stops the close', async (t) => {
       const running = await server(t, agendaOf([poll('one')], { languages: ['en', 'ar'] }));
       await (await facilitator(t, running)).act('open', { item: 'one' });
       const desk = await Desk.open(await place.context(t), running);
@@ -21,10 +21,18 @@ inEachEngine(
       await desk.page.type('[data-field="hands-a"]', '200000');
       await desk.strikes('Enter');
       await desk.sees(
-        'the notice has the Arabic cause and nothing else',
-        (text) => document.querySelector('.notice-refused p')?.textContent === text,
+        'the form has the Arabic cause and nothing else',
+        (text) => document.querySelector('.hands [role="alert"]')?.textContent === text,
         books.get('ar').refusals['hands-out-of-range'],
       );
+
+      await desk.presses('close');
+      await desk.seesTextIn('.notice-refused', books.get('ar').desk.hands_unsaved);
+      await desk.seesStatus('open');
+      await desk.click('[data-field="hands-a"][aria-invalid]');
+      await desk.page.typeAtCursor('2\n');
+      await desk.seesTextIn('.people-line', '2');
+      await desk.closes();
     });
   },
   few('chromium'),

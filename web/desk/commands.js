@@ -45,6 +45,17 @@ const UNDO_MS = 10000;
 /** @param {Desk} desk @param {import('./state/context.js').Dialogs} dialogs */
 export function createCommands(desk, dialogs) {
   const blackout = createBlackout();
+  /** @type {Map<string, () => Promise<boolean>>} */
+  const closing_checks = new Map();
+
+  /**
+   * Lets a form with unsaved input stop a vote from closing.
+   * @param {string} item @param {() => Promise<boolean>} mayClose @returns {() => void} removes the check
+   */
+  function checkBeforeClose(item, mayClose) {
+    closing_checks.set(item, mayClose);
+    return () => void closing_checks.delete(item);
+  }
 
   /** What brings an item to the stage. The middle goes there at once, and comes back if the server refuses. @param {Act & {item: string}} act @param {number | null} round */
   async function send(act, round) {
@@ -118,6 +129,8 @@ export function createCommands(desk, dialogs) {
    * @param {Item} item @param {(item: Item) => Promise<void>} [finish] closes it; by default with an offer to reopen
    */
   async function close(item, finish = closeNow) {
+    const mayClose = closing_checks.get(item.id);
+    if (mayClose && !(await mayClose())) return;
     if (item.status !== 'open' || desk.pending('close', item.id)) return;
     if (isSurvey(desk.state)) return dialogs.endSurvey();
     if (item.id === currentItem(desk.state, desk.ui)?.id) desk.change({ round: null });
@@ -308,6 +321,7 @@ export function createCommands(desk, dialogs) {
     open,
     reopen,
     close,
+    checkBeforeClose,
     closeNow,
     closeWithPresent,
     sendClose,

@@ -15,21 +15,41 @@ const countOf = (typed) =>
 
 /** @param {{item: Item}} props */
 export function Hands({ item }) {
-  const { t, i18n, perform, commands } = useDesk(),
+  const { t, i18n, ask, commands, notices } = useDesk(),
     saved = roundOf(item, item.round)?.hands ?? {};
-  // By option: what is being typed, was not understood or did not arrive.
-  const [typed, setTyped] = useState(/** @type {Record<string, string | undefined>} */ ({}));
-  const list = useRef(/** @type {HTMLOListElement | null} */ (null));
+  // By option: what is being typed or was not saved, and why it was not.
+  const [typed, setTyped] = useState(/** @type {Record<string, string | undefined>} */ ({})),
+    [problems, setProblems] = useState(/** @type {Record<string, string>} */ ({}));
+  const list = useRef(/** @type {HTMLOListElement | null} */ (null)),
+    sent = useRef(/** @type {Record<string, {text: string, problem: Promise<string>}>} */ ({}));
   useLayoutEffect(() => list.current?.querySelector('input')?.focus(), []);
-  const isWrong = (/** @type {string} */ option) => countOf(typed[option] ?? '') === null;
+  useLayoutEffect(() => commands.checkBeforeClose(item.id, saveRefused));
 
+  /** A refused number may fit now that another has been corrected. @returns {Promise<boolean>} whether all are saved */
+  async function saveRefused() {
+    for (const [option, { text, problem }] of Object.entries(sent.current))
+      if ((await problem) && (await send(option, text))) {
+        notices.refuse(t('hands_unsaved'));
+        return false;
+      }
+    return true;
+  }
+  /** @param {string} option @param {string} text @returns {Promise<string>} why it was not saved, or '' */
+  async function save(option, text) {
+    const count = countOf(text);
+    if (count === null) return t('hands_wrong');
+    if (count === (saved[option] ?? 0)) return '';
+    const choice = option === ABSTAIN ? { mode: 'abstain' } : { option },
+      answer = await ask({ do: 'hands', item: item.id, ...choice, count });
+    return answer.done ? '' : (answer.text ?? t('no_answer'));
+  }
   /** @param {string} option @param {string} text */
   async function send(option, text) {
-    const count = countOf(text);
-    if (count === null) return;
-    const choice = option === ABSTAIN ? { mode: 'abstain' } : { option };
-    if (count === (saved[option] ?? 0) || (await perform({ do: 'hands', item: item.id, ...choice, count })).done)
-      setTyped((old) => (old[option] === text ? { ...old, [option]: undefined } : old));
+    sent.current[option] = { text, problem: save(option, text) };
+    const problem = await sent.current[option].problem;
+    setProblems((old) => ({ ...old, [option]: problem }));
+    if (!problem) setTyped((old) => (old[option] === text ? { ...old, [option]: undefined } : old));
+    return problem;
   }
   /** @param {KeyboardEvent} event @param {number} at */
   function onKeyDown(event, at) {
@@ -57,7 +77,7 @@ export function Hands({ item }) {
                 autocomplete="off"
                 dir="ltr"
                 data-field={id === ABSTAIN ? 'abstaining-hands' : `hands-${id}`}
-                aria-invalid={isWrong(id) || undefined}
+                aria-invalid={!!problems[id] || undefined}
                 value={typed[id] ?? (saved[id] ? i18n.number(saved[id]) : '')}
                 onInput={({ currentTarget: { value } }) => setTyped((old) => ({ ...old, [id]: value }))}
                 onChange={({ currentTarget }) => send(id, currentTarget.value)}
@@ -70,7 +90,7 @@ export function Hands({ item }) {
           </li>
         ))}
       </ol>
-      <ErrorText>{Object.keys(typed).some(isWrong) && t('hands_wrong')}</ErrorText>
+      <ErrorText>{Object.values(problems).find(Boolean)}</ErrorText>
     </section>
   );
 }
