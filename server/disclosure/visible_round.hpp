@@ -103,9 +103,10 @@ public:
     // The limits that exclude typing errors. Only the staff get them, because they say how large those answers were.
     answer_limits limits() const { return is_staff(who_) ? round_->limits : answer_limits{}; }
 
-    // For organisers alone: the wordings that were edited after people had voted, and whether voting was reopened.
+    // For organisers alone: the wordings that were edited after people had voted.
     std::vector<std::pair<std::string, std::string>> edited_wordings() const;
-    bool was_reopened() const { return who_ == audience::organiser && round_->was_reopened; }
+
+    bool was_reopened() const { return !is_participant(who_) && round_->was_reopened; }
 
     // How many ideas were copied from flip charts, hidden ones included.
     std::uint64_t flip_chart_ideas() const;

@@ -52,10 +52,11 @@ export function historyLine(i18n, item, round) {
 }
 
 /**
- * The same for the whole room. While the round is open, it also asks the earlier voters to vote again.
+ * The same for the whole room. While the round is open for the first time, it also asks the earlier voters to vote again.
  * @param {import('./i18n.js').I18n} i18n @param {import('./wire.js').Item | null} item @param {number | null} round
  */
 export function roomHistoryLine(i18n, item, round) {
-  const line = historyLine(i18n, item, round);
-  return line && item?.status === 'open' && round === item.round ? `${line} ${i18n.t('notice_vote_again')}` : line;
+  const line = historyLine(i18n, item, round),
+    is_new = item?.status === 'open' && round === item.round && !item.rounds?.[item.round - 1]?.reopened;
+  return line && is_new ? `${line} ${i18n.t('notice_vote_again')}` : line;
 }

@@ -31,6 +31,14 @@ function expectedRounds(vote, steps) {
 const discardedRounds = ({ items }, vote) =>
   [...(items[vote.replaces]?.rounds ?? []), ...vote.rounds].filter((round) => round.void && round.ballots > 0);
 
+/** Whether the latest round has been closed before, with ballots. */
+function isReopened(vote, steps) {
+  const own = steps.filter(({ item }) => item === vote.id),
+    since_round = own.slice(own.findLastIndex((step) => step.do === 'round' || (step.do === 'void' && step.then)) + 1),
+    first_ballot = since_round.findIndex((step) => step.type === 'cast');
+  return first_ballot >= 0 && since_round.slice(first_ballot).some((step) => step.do === 'close');
+}
+
 const noticesIn = ({ items, stage }, round) => noticesOf(i18n, items[stage.item], round).map(({ text }) => text);
 
 /** Of a vote that is on the projector and takes no ballots. */
@@ -114,9 +122,11 @@ export function* screenRules(seen) {
   for (const [name, { annulments }] of Object.entries(screens))
     if (!is_annulled && !statesAnnulments(annulments, vote, discardedRounds(state, vote)))
       yield `the ${name} tells of each annulled result`;
-  const asks_to_vote_again = vote.status === 'open' && discardedRounds(state, vote).length > 0;
+  // The ballots of a reopened round still count.
+  const asks_to_vote_again =
+    vote.status === 'open' && discardedRounds(state, vote).length > 0 && !isReopened(vote, steps);
   if (projector.annulments.includes('vote again') !== asks_to_vote_again)
-    yield 'the projector asks earlier voters to vote again only while the new vote is open';
+    yield 'the projector asks earlier voters to vote again only while the new vote is open for the first time';
   if (is_closed && projector.has_figures && !givesVerdict(projector, desk.verdict, desk))
     yield 'the console and the projector give one verdict';
   const priorities = is_closed && expectedPriorities(state, vote, official, steps);
@@ -191,6 +201,10 @@ export async function* documentRules(session, state) {
     /Until then, the (vote|motion) had/.test(htmlText(report))
   )
     yield 'no document says that a result which the room never saw had been adopted';
+
+  const sections = [...report.matchAll(/<section class="sheet".*?<\/section>/gs)].map(([html]) => html);
+  if (sections.some((html) => html.includes('data-decided="void"') && html.includes('data-said="decided"')))
+    yield 'the report names no winners of an annulled vote';
 
   const book = replay(log),
     differences = compareRounds(book, JSON.parse(results)).flatMap((round) => round.differences);
