@@ -172,3 +172,20 @@ test('two rounds are compared, unless one secret ballot, a motion’s turnout or
       id,
     );
 });
+
+test('the vote log opens on the priorities, and gives their number in the minutes', async (t) => {
+  const lunch = poll('lunch', { role: 'aside', decides: false }),
+    day = await openWorkshop(t, [lunch, priorities('old', OLD)], people(3));
+  await day.vote('lunch', [{ choice: 'a' }]);
+  await day.act('close', { item: 'lunch' });
+  await day.vote('old', approving(2, 'lab'));
+  await day.act('void', replacement);
+  await day.vote('new', approving(3, 'lab', 'insurance'));
+  await day.act('close', { item: 'new' });
+  assert.match(String(unzipped(await day.file('votes.xlsx')).get('xl/workbook.xml')), /activeTab="2"/);
+  assert.match(plain(wordText(await day.file('minutes.docx'))), /Vote 2, “What comes first\?”/);
+  assert.deepEqual(
+    (await day.sheets()).map(({ data }) => data.flat().filter((cell) => /^Minutes/.test(cell))),
+    [[], [], ['Minutes: Vote 2, “What comes first?”']],
+  );
+});

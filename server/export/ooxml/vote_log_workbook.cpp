@@ -111,14 +111,15 @@ private:
 void write_vote_log_workbook(const voice& in, const vote_log& votes, ooxml::part_sink sink, std::size_t rows_max) {
     ooxml::streamed_workbook book(in, std::move(sink));
     const std::string warning = votes.warning();
-    bool is_empty = true, has_official = false;
+    bool is_empty = true;
     votes.each_round([&](const vote_log_round& round) {
         is_empty = false;
-        if (round.vote->stands && !std::exchange(has_official, true)) book.open_on_next_sheet();
+        if (round.is_main) book.open_on_next_sheet();
         vote_log_sheet(in, round, book).write(rows_max);
         if (!warning.empty()) book.add_paragraph(warning, cell_style::note);
         book.add_paragraph(votes.title(), cell_style::note);
         if (!round.times.empty()) book.add_paragraph(round.times, cell_style::note);
+        if (!round.number_in_minutes.empty()) book.add_paragraph(round.number_in_minutes, cell_style::note);
         book.end_sheet();
     });
     if (is_empty) {
