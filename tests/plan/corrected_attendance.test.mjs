@@ -70,6 +70,7 @@ test('a correction that leaves the first verdict is only history', async (t) => 
     { say: 'notice_present_noted', b: 8, why: { text: 'Counted again' } },
   ]);
   assert.doesNotMatch((await day.minutes()).split('# History')[0], /corrected/u);
+  assert.equal((await day.minutes()).match(/Counted again/gu).length, 1);
   await assertRecountAgrees(day.server);
 });
 

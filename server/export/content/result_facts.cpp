@@ -50,6 +50,8 @@ private:
         if (place_ == facts_for::report) {
             add("ballots", words::ballots, turnout_text(in_, of_));
             add_phrase("basis", basis);
+        } else if (place_ == facts_for::round && of_.is_void()) {  // its number present cannot be corrected
+            add("ballots", words::ballots, in_.number(of_.ballots));
         } else {
             // "14 of 20" needs no explanation on a slide where it counts those present.
             const bool names_basis = !basis.empty() &&

@@ -130,8 +130,9 @@ strategy_part vote_history_part(const voice& in, const minutes& told, const std:
                 sentences.push_back(line.outcome.empty() ? line.text : line.text + " " + line.outcome);
         std::ranges::move(annulled_round_lines(in, told, *vote), std::back_inserter(sentences));
         const auto is_in_history = [&](const notice& one) {
+            const std::string_view event = one.kind == "present-noted" ? "attendance" : one.kind;
             return std::ranges::any_of(
-                history, [&](const history_line& line) { return line.vote == vote && line.kind == one.kind; });
+                history, [&](const history_line& line) { return line.vote == vote && line.kind == event; });
         };
         for (const decision& round : told.decisions) {
             if (round.plan.id != vote->plan.id) continue;

@@ -94,7 +94,7 @@ std::string reasons(const voice& in, const decision& of) {
                 "</b> " + said + "</span>";
     };
     const auto sentence = [&](const local_text& text) { return prose(in.text(text)); };
-    if (of.has_result())
+    if (of.has_result() && !of.is_void())
         tell("decided", decides(of.plan) ? words::what_decided : words::result, sentence(of.why.decided));
     if (of.decided.is == verdict::kind::adopted || of.decided.is == verdict::kind::tied) {
         tell("margin", words::margin, sentence(of.why.margin));
