@@ -404,7 +404,7 @@ inEachEngine('the Plan mode', (place) => {
     assert.equal(await desk.valueIn('[data-field="document-language"]'), 'fr');
   });
 
-  test('an objective shows its ideas, and the panel names a slide that the room saw until it is ticked', async (t) => {
+  test('an objective shows its ideas, and the panel names the slides and motions that are left out', async (t) => {
     const day = await StrategyDay.open(t),
       left_out = '[data-part="left-out-slides"]';
     await day.add({ id: 'figures', kind: 'slide', title: 'Sample figures', note: 'Forty workshops' });
@@ -417,6 +417,18 @@ inEachEngine('the Plan mode', (place) => {
     await desk.click('[data-act="open-slides"]');
     await desk.click('[data-plan-field="slide"]');
     await seesCount(desk, left_out, 0);
+
+    const options = ['yes', 'no'].map((id) => ({ id, text: id }));
+    await day.add({
+      id: 'adopt',
+      kind: 'vote',
+      title: 'Adopt the plan?',
+      method: 'plurality',
+      in_favour: 'yes',
+      options,
+    });
+    await day.holds('adopt', [{ choice: 'yes' }]);
+    await desk.seesTextIn('[data-part="left-out-motions"]', 'Adopt the plan?');
   });
 
   test('each downloaded document warns of its untranslated texts, and Plan counts those of all', async (t) => {

@@ -1,5 +1,8 @@
-// What a funder may miss in the plan: the gaps that the server lists, and the slides that are left out.
+// What a funder may miss in the plan: the gaps that the server lists, and the slides and motions that are left out.
 
+import { hasBegun } from '../../shared/current_round.js';
+import { roleOf } from '../../shared/purpose.js';
+import { itemsInOrder } from '../../shared/store.js';
 import { useDesk } from '../components/context.js';
 import { Note, UserText } from '../components/text.jsx';
 import { usePlan } from './context.js';
@@ -21,6 +24,23 @@ export function LeftOutSlides({ onOpen }) {
           <button key={id} type="button" data-act="open-slides" onClick={() => onOpen(STRATEGY)}>
             <UserText text={title} />
           </button>
+        ))}
+      </div>
+    )
+  );
+}
+
+export function LeftOutMotions() {
+  const { t, state } = useDesk(),
+    motions = itemsInOrder(state).filter((item) => roleOf(item) === 'motion' && hasBegun(item) && !item.replaced_by);
+  return (
+    motions.length > 0 && (
+      <div class="plan-gaps" data-part="left-out-motions">
+        <p>{t('strategy_motions_left_out')}</p>
+        {motions.map(({ id, title }) => (
+          <p key={id}>
+            <UserText text={title} />
+          </p>
         ))}
       </div>
     )

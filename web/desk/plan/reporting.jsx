@@ -36,11 +36,14 @@ const omissions = (i18n, today, dated) =>
 /** @param {I18n} i18n @param {Register} dated @returns {string} '' if every timing is known */
 function timingWarning(i18n, dated) {
   const { projects, indicators } = unknownTimings(dated),
-    names = [
-      ...projects.map((one) => titleOf(i18n, one)),
-      ...indicators.map(({ name }) => isolated(textIn(i18n, name))),
-    ];
-  return names.length > 0 ? `${i18n.t('strategy_timing_unknown')} ${joinFacts(...names)}.` : '';
+    names = {
+      projects: projects.map((one) => titleOf(i18n, one)),
+      indicators: indicators.map(({ name }) => isolated(textIn(i18n, name))),
+    };
+  return Object.entries(names)
+    .filter(([, list]) => list.length > 0)
+    .map(([kind, list]) => `${i18n.t(`strategy_timing_${kind}`)} ${joinFacts(...list)}.`)
+    .join(' ');
 }
 
 /** @param {{date: string, dated?: Register, save: () => Promise<void>, proposeDate: (day: string) => void}} props `save` saves the form */

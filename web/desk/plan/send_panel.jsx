@@ -12,7 +12,7 @@ import { HeadCount } from '../results/head_count.jsx';
 import { usePlan } from './context.js';
 import { consoleDownloads } from './downloads.js';
 import { FundingSummary } from './funding.jsx';
-import { Gaps, LeftOutSlides } from './gaps.jsx';
+import { Gaps, LeftOutMotions, LeftOutSlides } from './gaps.jsx';
 import { MissingTranslations, useDownloadWarning } from './missing_translations.jsx';
 import { isProgress } from './period.js';
 
@@ -96,6 +96,7 @@ export function SendPanel({ onOpen }) {
       {untranslated}
       {languages.length > 1 && <MissingTranslations />}
       <LeftOutSlides onOpen={onOpen} />
+      <LeftOutMotions />
       <Gaps onOpen={onOpen} />
       <HeadCount />
       {!register.version && <Button act="open-approval" label={t('strategy_approve')} run={() => onOpen('versions')} />}
