@@ -138,14 +138,18 @@ function projectRows(state, { id: item, rounds = [] }) {
   );
 }
 
-/** The ideas of a vote, and the reasons for its annulments. @param {State} state @param {Item} item @param {Written} written @returns {Row[]} */
+/** The ideas of a vote, and the reasons for its annulments and corrections. @param {State} state @param {Item} item @param {Written} written @returns {Row[]} */
 function resultRows(state, { id, form, rounds = [] }, { tallies }) {
   const {
     scores = {},
     spellings = {},
     topics = [],
   } = (form?.ballot === 'texts' && tallies.find(({ item }) => item === id)?.result) || {};
-  const reasons = rounds.flatMap((round) => [round.void ?? [], Object.values(round.void_options ?? {})].flat());
+  const reasons = rounds.flatMap(({ void: annulled, void_options = {}, notices = [] }) => [
+    ...(annulled ? [annulled] : []),
+    ...Object.values(void_options),
+    ...notices.filter(({ kind }) => kind.startsWith('present-')).map(({ message }) => message.why.text),
+  ]);
   return [
     ...topics.filter(({ titled }) => titled).map(({ text }) => writtenRow(state, id, 'board_topic', text)),
     ...Object.keys(scores).map((term) => writtenRow(state, id, 'text_idea', own(spellings, term) ?? term)),
