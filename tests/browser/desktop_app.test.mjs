@@ -78,7 +78,7 @@ inEachEngine(
       await desk.click('[data-act="test-connection"]');
       await desk.tabTo('[data-act="connection-help"]');
       await desk.page.press('Enter');
-      for (const cause of ['wifi', 'firewall', 'public', 'isolation', 'vpn', 'some_phones']) {
+      for (const cause of ['wifi', 'some_phones', 'firewall', 'public', 'isolation', 'vpn']) {
         await seesText(desk, `[data-cause="${cause}"]`, cause === 'firewall' ? 'Start menu' : '');
         await desk.page.press('Tab');
         await desk.page.press('Enter');

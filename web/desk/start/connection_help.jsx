@@ -13,11 +13,11 @@ export function ConnectionHelp({ system, url, takes_focus, onSetAddress }) {
   const causes = [
       ...(onSetAddress ? ['address'] : []),
       'wifi',
+      'some_phones',
       'firewall',
       ...(system === 'windows' ? ['public'] : []),
       'isolation',
       'vpn',
-      'some_phones',
       'other',
     ],
     cause = causes[step],
