@@ -37,6 +37,8 @@ const done = {
   entries: 0,
   audits: 0,
   annulled: 0,
+  corrected: 0,
+  hands: 0,
 };
 let workshop = null; // the one that is going on
 
@@ -72,6 +74,8 @@ function sums() {
     entries: done.entries + auditor.entries,
     audits: done.audits + audits,
     annulled: done.annulled + auditor.annulled.size,
+    corrected: done.corrected + auditor.present.size,
+    hands: done.hands + auditor.abstentions.size,
   };
 }
 
@@ -107,10 +111,13 @@ function report(lost) {
     entries,
     audits,
     annulled,
+    corrected,
+    hands,
   } = sums();
   console.log(
     `${many} kills (${voting} while voting, ${starting} while starting, ${stopping} while stopping) in ${workshops} workshops, seed ${seed}: ` +
-      `${asked} asked, ${receipts} receipts, ${repeats} given again, ${annulled} uses of Vote again, ${entries} entries, ${audits} audits; ${lost}`,
+      `${asked} asked, ${receipts} receipts, ${repeats} given again, ${annulled} uses of Vote again, ` +
+      `${corrected} corrected numbers present, ${hands} rounds with hands, ${entries} entries, ${audits} audits; ${lost}`,
   );
 }
 

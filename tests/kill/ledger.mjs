@@ -97,6 +97,10 @@ export class Auditor {
   #voters = new Map(); // pseudonym -> who
   /** @type {Map<string, object>} by item/round, the entry with which Vote again annulled it */
   annulled = new Map();
+  /** @type {Map<string, number>} by item/round, the hands that abstain */
+  abstentions = new Map();
+  /** @type {Map<string, number>} by item/round, the corrected number present; reopening clears it */
+  present = new Map();
 
   get entries() {
     return this.#entries.length;
@@ -141,14 +145,23 @@ export class Auditor {
         for (const [option, value] of Object.entries(choice ? { [choice]: 1 } : points))
           scores[option] = (scores[option] ?? 0) + value;
       }
-      return { key, ballots: voters.size, scores };
+      return { key, ballots: voters.size + (this.abstentions.get(key) ?? 0), scores };
     });
   }
 
   #forget() {
     this.#text = '';
     this.#entries = [];
-    for (const map of [this.#byId, this.#open, this.#counted, this.#voters, this.annulled]) map.clear();
+    for (const map of [
+      this.#byId,
+      this.#open,
+      this.#counted,
+      this.#voters,
+      this.annulled,
+      this.abstentions,
+      this.present,
+    ])
+      map.clear();
   }
 
   #read(line, ledger, wrong) {
@@ -174,6 +187,9 @@ export class Auditor {
       this.#open.delete(item);
     }
     if (type === 'close') this.#open.delete(item);
+    if (type === 'open') this.present.delete(`${item}/${round}`);
+    if (type === 'attendance') this.present.set(`${item}/${round}`, entry.present);
+    if (type === 'hands' && this.#open.has(item)) this.abstentions.set(`${item}/${this.#open.get(item)}`, entry.count);
     if (type === 'ballot') this.#take(kept, ledger, wrong);
   }
 

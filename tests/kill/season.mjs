@@ -130,6 +130,12 @@ export function compareTallies(auditor, { items }) {
       fail(`${key} has ${ballots} ballots ${JSON.stringify(scores)}; the program says ${JSON.stringify(round)}`);
   }
   const roundsOf = (item) => items.find(({ id }) => id === item)?.rounds;
+  for (const [key, present] of auditor.present) {
+    const [item, number] = key.split('/'),
+      { attendance } = roundsOf(item)[number - 1];
+    if (attendance.of !== present)
+      fail(`${key} was corrected to ${present} present, but has ${JSON.stringify(attendance)}`);
+  }
   for (const [key, { item, round, then, what }] of auditor.annulled) {
     const successor = then === 'repeat' ? roundsOf(item)[round] : roundsOf(what.id);
     if (!roundsOf(item)[round - 1].void || !successor) fail(`Vote again (${then}) on ${key} did not take effect whole`);

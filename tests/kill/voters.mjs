@@ -235,7 +235,7 @@ export class PostingVoter extends Voter {
   }
 }
 
-/** Opens both votes. Now and then it ends one, and reopens it, adds a round or uses Vote again. */
+/** Opens both votes. Now and then it counts hands, or ends one and corrects its number present, reopens it, adds a round or uses Vote again. */
 export class Facilitator extends Person {
   items = new Map();
   acts = 0;
@@ -263,13 +263,21 @@ export class Facilitator extends Person {
   next() {
     const votes = [...this.items.values()].filter(({ replaced_by }) => !replaced_by),
       waiting = votes.find(({ status }) => status !== 'open');
+    if (waiting?.status === 'closed' && this.chance.in(0.4))
+      return this.act('attendance', waiting.id, {
+        round: waiting.round,
+        present: 20 + this.chance.below(40),
+        text: 'Sample',
+      });
     if (waiting) return this.act(waiting.status === 'closed' && this.chance.in(0.7) ? 'round' : 'open', waiting.id);
     // Most servers are killed within 300 ms, so some commands must come sooner.
-    const delay_ms = this.chance.in(0.2) ? this.chance.below(30) : this.chance.between(300, 3000);
+    const delay_ms = this.chance.in(0.4) ? this.chance.below(30) : this.chance.between(300, 3000);
     this.timer = setTimeout(() => this.here && !this.quiet && this.#end(this.chance.of(votes)), delay_ms);
   }
 
-  #end({ id: item, round }) {
+  #end({ id: item, round, method }) {
+    if (method === 'plurality' && this.chance.in(0.4))
+      return this.act('hands', item, { mode: 'abstain', count: 1 + this.chance.below(5) });
     if (this.chance.in(0.5)) return this.act('close', item);
     const original = originalOf(item),
       again = this.chance.in(0.5)

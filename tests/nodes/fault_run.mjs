@@ -163,6 +163,8 @@ const kinds = Object.keys(faults),
   eveningLength = 2 * kinds.length; // then another one begins, so that logs stay short enough to be read after each fault
 let receipts = 0,
   annulled = 0,
+  corrected = 0,
+  hands = 0,
   signed = 0;
 for (let done = 0; done < many;) {
   const evening = await Evening.begin(chance, voters);
@@ -185,6 +187,8 @@ for (let done = 0; done < many;) {
   await evening.end();
   receipts += evening.ledger.receipts;
   annulled += evening.auditor.annulled.size;
+  corrected += evening.auditor.present.size;
+  hands += evening.auditor.abstentions.size;
   signed += evening.signed.size;
 }
 await Promise.all(
@@ -194,6 +198,7 @@ await Promise.all(
   }),
 );
 console.log(
-  `${many} faults, ${receipts} receipts, ${annulled} uses of Vote again, lost 0; ${signed} checkpoints, all of the log; ${Object.keys(controls).length} controls were caught`,
+  `${many} faults, ${receipts} receipts, ${annulled} uses of Vote again, ${corrected} corrected numbers present, ` +
+    `${hands} rounds with hands, lost 0; ${signed} checkpoints, all of the log; ${Object.keys(controls).length} controls were caught`,
 );
 process.exit(0);
