@@ -19,6 +19,7 @@ import { assertMeeting, meetingContent } from './features_0_5.mjs';
 import { assertStrategy } from './features_0_6.mjs';
 import { assertPlanning, PLANNING_WORKSHOPS } from './features_0_7.mjs';
 import { assertRounds } from './features_0_8.mjs';
+import { assertAssembly } from './features_0_9.mjs';
 import { isIntermediate, releases } from './recorded.mjs';
 
 function unpacked(archive) {
@@ -39,7 +40,8 @@ for (const { version, archive, expected } of releases)
       (expected.meeting ? 2 : 0) +
       (expected.strategy ? 2 : 0) +
       (expected.planning ? PLANNING_WORKSHOPS.length : 0) +
-      (expected.changed_rounds ? 1 : 0);
+      (expected.changed_rounds ? 1 : 0) +
+      (expected.corrected_assembly ? 1 : 0);
     assert.equal(server.ready.workshops.length, 1 + others);
     if (expected.features) await assertFeatures(server.ready, expected.features);
     if (expected.tied_day) await assertTiedDay(server.ready, expected.tied_day);
@@ -47,6 +49,7 @@ for (const { version, archive, expected } of releases)
     if (expected.strategy) await assertStrategy(server.ready, expected.strategy);
     if (expected.planning) await assertPlanning(server.ready, expected.planning);
     if (expected.changed_rounds) await assertRounds(server.ready, expected.changed_rounds);
+    if (expected.corrected_assembly) await assertAssembly(server.ready, expected.corrected_assembly);
     if (expected.online_url)
       assert.equal((await (await admin(server.ready, 'online')).json()).unconfirmed_url, expected.online_url);
     assert.equal(await server.get('checkpoint'), expected.checkpoint);
@@ -120,6 +123,10 @@ for (const { version, archive, expected } of releases.filter((one) => one.expect
     if (expected.changed_rounds) {
       assert.equal((await opened(first, 'rounds')).outcome, 'added');
       await assertRounds(first.ready, expected.changed_rounds);
+    }
+    if (expected.corrected_assembly) {
+      assert.equal((await opened(first, 'corrected')).outcome, 'added');
+      await assertAssembly(first.ready, expected.corrected_assembly);
     }
 
     assert.equal((await opened(second, 'encrypted', { passphrase: expected.passphrase })).outcome, 'added');

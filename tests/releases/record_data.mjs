@@ -15,7 +15,8 @@ import { recordTiedDay } from './features_0_4.mjs';
 import { recordMeeting } from './features_0_5.mjs';
 import { recordStrategy } from './features_0_6.mjs';
 import { PLANNING_WORKSHOPS, recordPlanning } from './features_0_7.mjs';
-import { addRegisterEntries, recordRounds } from './features_0_8.mjs';
+import { recordRounds } from './features_0_8.mjs';
+import { addProgressEntries, recordAssembly } from './features_0_9.mjs';
 
 const beside = (ending) => fileURLToPath(new URL(`data/${process.argv[2]}${ending}`, import.meta.url));
 const pick = (index) => 'aabac'[index % 5];
@@ -63,8 +64,9 @@ const expected = {
   tied_day: await recordTiedDay(server.ready),
   meeting: await recordMeeting(server.ready),
   strategy: await recordStrategy(server.ready),
-  planning: await recordPlanning(server.ready, addRegisterEntries),
+  planning: await recordPlanning(server.ready, addProgressEntries),
   changed_rounds: await recordRounds(server.ready),
+  corrected_assembly: await recordAssembly(server.ready),
   passphrase: 'عبارة تجريبية',
   online_url: 'https://vote.example.org',
 };
@@ -80,6 +82,7 @@ writeFileSync(join(path, 'assembly.sawt'), await save(server.ready, expected.str
 for (const name of PLANNING_WORKSHOPS)
   writeFileSync(join(path, `${name}.sawt`), await save(server.ready, expected.planning[name].code));
 writeFileSync(join(path, 'rounds.sawt'), await save(server.ready, expected.changed_rounds.code));
+writeFileSync(join(path, 'corrected.sawt'), await save(server.ready, expected.corrected_assembly.code));
 await server.end('SIGTERM');
 writeFileSync(beside('.json.gz'), gzipSync(`${JSON.stringify(expected, null, 2)}\n`));
 const members = ['data', ...readdirSync(path).filter((name) => name.endsWith('.sawt'))];
