@@ -135,7 +135,8 @@ export async function agendaOf(scenario, random, draw) {
       logo: `data:image/png;base64,${PIXEL}`,
     };
   }
-  if (scenario.cards && agenda.meeting?.quorum) agenda.meeting.quorum_rule = 'more_than';
+  if (scenario.cards && agenda.meeting?.quorum)
+    Object.assign(agenda.meeting, { quorum_rule: 'more_than', quorum_of: 'present' });
   if (scenario.deleted_item) {
     agenda.items.push(yesOrNo('unwanted', 'سؤال أضيف بالخطأ'));
     if (!survey)

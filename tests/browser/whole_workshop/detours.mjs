@@ -62,7 +62,7 @@ export async function holdResults(workshop, id) {
   model.held_back = id;
 }
 
-/** Someone is ticked as present without using a card, and the chair confirms the number present. @param {Workshop} workshop @param {NextKey} key @param {string} id */
+/** Someone is ticked as present without using a card, and the chair confirms the number present. It is corrected afterwards. @param {Workshop} workshop @param {NextKey} key @param {string} id */
 export async function closeWithListedCount(workshop, key, id) {
   const { desk, screens, faults, crowd } = workshop,
     { edition, rows } = JSON.parse(await workshop.get('roster'));
@@ -81,8 +81,16 @@ export async function closeWithListedCount(workshop, key, id) {
   await savesDialog(desk, 'close-counted');
   await desk.seesStatus('closed');
   // The crowd, the phone and the person who was ticked.
-  const { attendance } = (await workshop.running.results()).items.find((item) => item.id === id).rounds.at(-1);
-  faults.compare('detours', `those present at ${id}`, attendance.of, crowd.length + 2);
+  const present = async () =>
+    (await workshop.running.results()).items.find((item) => item.id === id).rounds.at(-1).attendance.of;
+  faults.compare('detours', `those present at ${id}`, await present(), crowd.length + 2);
+
+  await desk.click('[data-act="correct-present"]');
+  await desk.fills('dialog [data-field="present"]', String(crowd.length + 1));
+  await desk.fills('dialog [data-field="why"]', 'غادر أحد الأعضاء قبل التصويت');
+  await screens.look('the corrected number present');
+  await savesDialog(desk, 'correct-present-sure');
+  faults.compare('detours', `the corrected number at ${id}`, await present(), crowd.length + 1);
   await desk.page.eval(() => document.activeElement.blur());
 }
 

@@ -47,7 +47,9 @@ function pathsThatCountCards({ agenda, state }) {
   const votes = state.items.flatMap((_, at) =>
     ['params.quorum', 'params.quorum_rule', 'quorums'].map((name) => `state.items.${at}.${name}`),
   );
-  const meetings = ['agenda', 'state'].flatMap((part) => [`${part}.meeting.quorum`, `${part}.meeting.quorum_rule`]);
+  const meetings = ['agenda', 'state'].flatMap((part) =>
+    ['quorum', 'quorum_rule', 'quorum_of'].map((name) => `${part}.meeting.${name}`),
+  );
   return [...meetings, ...votes];
 }
 
