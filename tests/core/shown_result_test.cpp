@@ -175,8 +175,11 @@ TEST_CASE("whoever outvotes the others by number alone is told what equal voices
         w.acts(deed::close, "priorities");
         return json::parse(shown_of(w).explained)["equal"]["en"].get<std::string>();
     };
-    CHECK(told("lab") == "If all groups had equal weight, these would come first: \u201c\u2068Lab\u2069\u201d.");
-    CHECK(told("brand") == "If all groups had equal weight, first place would not change.");
+    const std::string combined =
+        " Small groups combined: “\u2068designers\u2069”, “\u2068union\u2069” and “\u2068funder\u2069”.";
+    CHECK(told("lab") ==
+        "If all groups had equal weight, these would come first: \u201c\u2068Lab\u2069\u201d." + combined);
+    CHECK(told("brand") == "If all groups had equal weight, first place would not change." + combined);
 }
 
 TEST_CASE("no tally for phones grows with what people write, and what is left out is counted") {

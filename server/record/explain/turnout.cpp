@@ -82,6 +82,17 @@ argument places_filled(const facts& f) {
 // Every option had a place, so an unchanged result says nothing about the groups.
 bool has_place_for_all(const facts& f) { return f.options() <= f.seats() && f.total().winners.size() == f.options(); }
 
+// A claim about all groups treats small ones that are published together as one.
+void name_combined_groups(const facts& f, std::vector<sentence>& claim) {
+    if (claim.empty()) return;
+    for (const group_outcome& group : f.result().groups) {
+        if (group.groups.size() < 2 || group.cast.counted() == 0) continue;
+        enumeration names;
+        for (const std::string& id : group.groups) names.of.push_back(group_words(f.of(), id));
+        claim.push_back({say::groups_combined, {{"names", std::move(names)}}});
+    }
+}
+
 void tell_equal_voices(const facts& f, telling& t) {
     const auto& others = f.result().with_equal_voices;
     if (!others) return;
@@ -120,6 +131,7 @@ sentence combined_groups(const agenda& of, const std::vector<std::string>& ids) 
 
 void tell_groups(const facts& f, telling& t) {
     tell_equal_voices(f, t);
+    name_combined_groups(f, t.equal);
     const auto& swayed_by = f.result().swayed_by;
     const bool as_set = f.total().as_set;
     const argument n = places_filled(f);
@@ -129,6 +141,7 @@ void tell_groups(const facts& f, telling& t) {
             t.robust.push_back({say::outlives_as_set, {}});
         else if (!has_place_for_all(f))
             t.robust.push_back({say::outlives, {n}, "first_places"});
+        name_combined_groups(f, t.robust);
         return;
     }
     enumeration sets{enumeration::joint::any, {}};

@@ -28,16 +28,17 @@ std::string with_shift(const std::string& more, const std::string& shift) {
 }
 
 // The options in the best places, or what won where that is a set. Their order among themselves changes nothing that is
-// adopted. Names, since two counts of words number them differently.
-std::set<std::string> top_of(const outcome& result, std::size_t places) {
-    std::set<std::string> top;
-    const auto take = [&](std::span<const std::uint32_t> tier) {
-        for (const auto option : tier) top.insert(result.terms.empty() ? std::to_string(option) : result.terms[option]);
+// adopted. Names, since two counts of words number them differently. Those that tie for the last place are marked.
+std::set<std::pair<std::string, bool>> top_of(const outcome& result, std::size_t places) {
+    std::set<std::pair<std::string, bool>> top;
+    const auto take = [&](std::span<const std::uint32_t> tier, bool is_tied) {
+        for (const auto option : tier)
+            top.emplace(result.terms.empty() ? std::to_string(option) : result.terms[option], is_tied);
     };
-    if (result.as_set || result.ranking.empty()) take(result.winners);
+    if (result.as_set || result.ranking.empty()) take(result.winners, false);
     if (result.as_set) return top;
     for (const auto& tier : result.ranking)
-        if (top.size() < places) take(tier);
+        if (top.size() < places) take(tier, top.size() + tier.size() > places);
     return top;
 }
 
