@@ -42,7 +42,9 @@ closing_advice advice_on_closing(const workshop& state, const item_state& vote) 
     if (is_by_tables(vote.plan) || state.plan().rules.self_paced) return advice;
     advice.is_complete = advice.is_complete && arrivals_since_head_count(state) == 0;
     if (!advice.is_complete) {
-        advice.awaits_papers = round.paper != paper_mode::only && expects_papers(state, vote);
+        // In a show of hands, those who usually vote on paper raise their hands.
+        const bool takes_papers = round.hands.empty() || round.has_unfinished_pile();
+        advice.awaits_papers = takes_papers && round.paper != paper_mode::only && expects_papers(state, vote);
         advice.in_use = channels_of_vote(state, vote);
         advice.blocked_cards = round.status == item_status::open ? count_blocked_cards(state, round) : 0;
     }

@@ -3,8 +3,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { tallyOf } from '../../web/shared/store.js';
 import { call } from '../support/http.mjs';
 import { assertRecountAgrees } from '../support/piles.mjs';
+import { renderProjector, visibleText } from '../support/screens.mjs';
 import { Server } from '../support/server.mjs';
 import { Meeting } from './attendance/meeting.mjs';
 import { PHONES } from './attendance/model.mjs';
@@ -34,6 +36,7 @@ for (const [name, record] of Object.entries(PRESENT))
     await meeting.act('open', { item: 'first' });
     assert.equal((await hands('yes', PHONES)).type, 'receipt');
     assert.equal(await needsVersion10(), false, 'the previous release accepts as many hands as there are phones');
+    assert.equal(tallyOf(await meeting.desk.reloadWhenCounted(), 'first').attendance.awaits_papers, undefined);
     assert.equal((await hands('no', 3)).detail, 'hands-with-cards');
     assert.equal((await hands('no', 2)).type, 'receipt');
     assert.equal(await needsVersion10(), true);
@@ -48,3 +51,19 @@ for (const [name, record] of Object.entries(PRESENT))
     server.useWorkshop(meeting.workshop);
     await assertRecountAgrees(server);
   });
+
+test('the room is told if phones then bring the votes above the number present', async (t) => {
+  const server = await Server.start(null, ['--sample']);
+  t.after(() => server.stop());
+  const meeting = await Meeting.open(server.ready, { cards: true });
+  t.after(() => meeting.close());
+  await meeting.act('open', { item: 'first' });
+  await meeting.act('hands', { item: 'first', option: 'yes', count: PHONES });
+  await meeting.send(meeting.phones[0], { type: 'cast', item: 'first', round: 1, ballot: { choice: 'no' } });
+  for (const command of ['close', 'reveal']) await meeting.act(command, { item: 'first' });
+  const projector = await renderProjector(await meeting.stage.reloadWhenCounted());
+  assert.match(
+    visibleText(projector),
+    new RegExp(`more votes \\(${PHONES + 1}\\) than voting cards present \\(${PHONES}\\)`),
+  );
+});
