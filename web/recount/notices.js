@@ -3,9 +3,10 @@
 import { HIDDEN_MARK } from './hidden_text.js';
 import { attendanceOf, turnoutBasis } from './attendance.js';
 import { officialRound } from './commands.js';
+import { decisionOf } from './decision.js';
 import { mistypedIn } from './limits.js';
 import { exact } from './numbers.js';
-import { ballotsOf, handsOf, keptBallots, papersOf, rulesIn, spoiledIn } from './round.js';
+import { ballotsOf, countRound, handsOf, keptBallots, papersOf, rulesIn, spoiledIn } from './round.js';
 import { isUnseenByVoters, replacementsIn } from './wordings.js';
 
 /** @typedef {import('./replay.js').Context} Context */
@@ -29,6 +30,15 @@ const isWeighted = ({ method, params }) =>
   method !== 'sheets' &&
   (params.group_mode === 'share' ||
     Object.values(params.group_weights ?? {}).some((weight) => String(exact(weight)) !== '1'));
+
+/** Not if it led to a tie that was settled in favour of the earlier winners. @param {Item} item @param {Round} round */
+function hasReopeningDecided(item, round) {
+  if (!round.has_other_winners || !(round.runoffs?.length || round.tie_break?.length)) return !!round.has_other_winners;
+  const adopted = [...(decisionOf(item, { ...round, void: undefined }, countRound(item, round)).options ?? [])]
+    .sort()
+    .join(' ');
+  return !!round.earlier_winners?.some((winners) => winners !== adopted);
+}
 
 /** @param {Context} context @param {Item} item @param {Round} round a closed one @returns {Generator<Notice>} */
 function* turnoutNotices(context, item, round) {
@@ -115,7 +125,8 @@ function* allNotices(book, item, round) {
   if (is_closed) yield* turnoutNotices(context, item, round);
   if (round.correction && round.void === undefined) yield* correctionNotices(item, round.correction);
   yield* wordingNotices(context, item, round);
-  if (round.earlier_winners) yield notice(is_closed && round.has_other_winners ? 'reopening-decided' : 'reopened');
+  if (round.earlier_winners)
+    yield notice(is_closed && hasReopeningDecided(item, round) ? 'reopening-decided' : 'reopened');
 }
 
 /** Details come last. @param {Recount} book @param {Item} item @param {Round} round @returns {Notice[]} */

@@ -114,8 +114,7 @@ public:
         if (is_closed()) add_turnout();
         add_corrected_attendance();
         add_wordings();
-        if (round_.was_reopened)
-            add(is_closed() && round_.has_other_winners ? kinds::reopening_decided : kinds::reopened);
+        if (round_.was_reopened) add(has_reopening_decided() ? kinds::reopening_decided : kinds::reopened);
         if (reader_ == notice_audience::documents && official == &round_) add_from_count(count_of(it_, round_));
         std::stable_partition(
             list_.begin(), list_.end(), [](const notice& one) { return one.prominence == notice_prominence::beside; });
@@ -142,6 +141,15 @@ private:
         held_vote result{&vote, &round, shown_content(vote.plan, round, state_.count(vote, round)), {}};
         result.decided = verdict_without_annulment(vote.plan, round, result.counted);
         return result;
+    }
+
+    // Reopening may have led to a tie, which was then settled in favour of the earlier winners.
+    bool has_reopening_decided() const {
+        if (!is_closed() || !round_.has_other_winners) return false;
+        if (round_.runoffs.empty() && round_.tie_break.empty()) return true;
+        std::vector<std::string> adopted = count_of(it_, round_).decided.options;
+        std::sort(adopted.begin(), adopted.end());
+        return round_.earlier_winners != std::set{adopted};
     }
 
     const local_text& name_of(const std::string& id) const {
