@@ -5,6 +5,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { compareRounds } from '../../web/recount/compare.js';
+import { noticesOf } from '../../web/recount/notices.js';
 import { replay } from '../../web/recount/replay.js';
 import { wordText } from '../documents/office_text.mjs';
 import { poll } from '../support/agenda.mjs';
@@ -173,7 +174,7 @@ test('two rounds are compared, unless one secret ballot, a motion’s turnout or
     );
 });
 
-test('the vote log opens on the priorities, and gives their number in the minutes', async (t) => {
+test('the vote log opens on the priorities, and numbers the votes that count as the minutes do', async (t) => {
   const lunch = poll('lunch', { role: 'aside', decides: false }),
     day = await openWorkshop(t, [lunch, priorities('old', OLD)], people(3));
   await day.vote('lunch', [{ choice: 'a' }]);
@@ -185,7 +186,33 @@ test('the vote log opens on the priorities, and gives their number in the minute
   assert.match(String(unzipped(await day.file('votes.xlsx')).get('xl/workbook.xml')), /activeTab="2"/);
   assert.match(plain(wordText(await day.file('minutes.docx'))), /Vote 2, “What comes first\?”/);
   assert.deepEqual(
-    (await day.sheets()).map(({ data }) => data.flat().filter((cell) => /^Minutes/.test(cell))),
-    [[], [], ['Minutes: Vote 2, “What comes first?”']],
+    (await day.sheets()).map(({ sheet }) => sheet),
+    ['1 lunch', '3 What comes first', '2 What comes first'],
   );
+});
+
+test('reopening has not changed the outcome if its tie is settled in favour of the earlier winner', async (t) => {
+  for (const [chosen, kind] of [
+    ['school', 'reopened'],
+    ['water', 'reopening-decided'],
+  ]) {
+    const day = await openWorkshop(t, [priorities('old', OLD)], people(3));
+    await day.vote('old', [{ approve: ['lab', 'school'] }, { approve: ['lab'] }]);
+    await day.act('close', { item: 'old' });
+    await day.act('open', { item: 'old' });
+    await day.cast(2, 'old', { approve: ['water'] });
+    await day.act('close', { item: 'old' });
+    await day.act('tiebreak', { item: 'old', options: [chosen] });
+    const { welcome } = await connect(day.server, { role: 'facilitator', key: day.server.keys.facilitator });
+    assert.deepEqual(
+      welcome.workshop.items[0].rounds[0].notices.map((notice) => notice.kind),
+      [kind],
+    );
+    const book = replay(String(await day.file('log.jsonl'))),
+      item = book.items.get('old');
+    assert.deepEqual(
+      noticesOf(book, item, item.rounds[0]).map((notice) => notice.kind),
+      [kind],
+    );
+  }
 });

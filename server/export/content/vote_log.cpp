@@ -141,9 +141,6 @@ void vote_log::each_round(const std::function<void(const vote_log_round&)>& visi
         round.vote = &one;
         round.title = titles[i];
         round.is_main = &one == *main;
-        if (one.listed_number != one.number && !one.is_replaced)
-            round.number_in_minutes = without_isolates(in_(words::pair, in_(words::document_minutes),
-                in_(words::history_vote, in_.number(one.listed_number), quoted_name(in_, in_.text(one.plan.title)))));
         round.times = content::voting_times_text(in_, told_, one);
         round.columns = vote_log_columns(in_, one);
         if (one.decided.is != verdict::kind::withheld) round.totals = ballots.totals();

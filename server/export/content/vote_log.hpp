@@ -46,8 +46,7 @@ struct vote_log_round {
     bool has_weights = false;
     bool has_text = false;
     bool has_labels = false;
-    bool is_main = false;           // the first official round, of a side question only if there is no other
-    std::string number_in_minutes;  // empty unless the minutes, which skip replaced votes, give it another number
+    bool is_main = false;  // the first official round, of a side question only if there is no other
 
     // Makes the rows one at a time, so that a large round never has them all in memory.
     std::function<void(const std::function<void(const vote_log_row&)>&)> each_row;

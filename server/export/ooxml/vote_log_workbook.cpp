@@ -119,7 +119,6 @@ void write_vote_log_workbook(const voice& in, const vote_log& votes, ooxml::part
         if (!warning.empty()) book.add_paragraph(warning, cell_style::note);
         book.add_paragraph(votes.title(), cell_style::note);
         if (!round.times.empty()) book.add_paragraph(round.times, cell_style::note);
-        if (!round.number_in_minutes.empty()) book.add_paragraph(round.number_in_minutes, cell_style::note);
         book.end_sheet();
     });
     if (is_empty) {
