@@ -26,6 +26,7 @@ inEachEngine(
         books.get('ar').refusals['hands-out-of-range'],
       );
 
+      for (const mode of ['results', 'present']) await desk.switchesTo(mode);
       await desk.presses('close');
       await desk.seesTextIn('.notice-refused', books.get('ar').desk.hands_unsaved);
       await desk.seesStatus('open');

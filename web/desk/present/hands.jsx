@@ -13,21 +13,39 @@ const ABSTAIN = '';
 const countOf = (typed) =>
   /^\d{0,6}$/u.test(westernDigits(typed.trim())) ? Number(westernDigits(typed.trim())) : null;
 
+/**
+ * @typedef {object} Unsaved by option
+ * @property {Record<string, string | undefined>} typed
+ * @property {Record<string, string>} problems
+ * @property {Record<string, {text: string, problem: Promise<string>}>} sent the last attempt to save
+ */
+
+/** By round, so that a number which was not saved is still there after a visit to another mode. @type {Map<string, Unsaved>} */
+const unsaved_by_round = new Map();
+
+/** @param {Item} item @returns {Unsaved} */
+function unsavedOf({ id, round }) {
+  const unsaved = unsaved_by_round.get(`${id}/${round}`) ?? { typed: {}, problems: {}, sent: {} };
+  unsaved_by_round.set(`${id}/${round}`, unsaved);
+  return unsaved;
+}
+
 /** @param {{item: Item}} props */
 export function Hands({ item }) {
   const { t, i18n, ask, commands, notices } = useDesk(),
     saved = roundOf(item, item.round)?.hands ?? {};
-  // By option: what is being typed or was not saved, and why it was not.
-  const [typed, setTyped] = useState(/** @type {Record<string, string | undefined>} */ ({})),
-    [problems, setProblems] = useState(/** @type {Record<string, string>} */ ({}));
-  const list = useRef(/** @type {HTMLOListElement | null} */ (null)),
-    sent = useRef(/** @type {Record<string, {text: string, problem: Promise<string>}>} */ ({}));
+  const unsaved = unsavedOf(item),
+    { sent } = unsaved;
+  const [typed, setTyped] = useState(unsaved.typed),
+    [problems, setProblems] = useState(unsaved.problems);
+  Object.assign(unsaved, { typed, problems });
+  const list = useRef(/** @type {HTMLOListElement | null} */ (null));
   useLayoutEffect(() => list.current?.querySelector('input')?.focus(), []);
   useLayoutEffect(() => commands.checkBeforeClose(item.id, saveRefused));
 
   /** A refused number may fit now that another has been corrected. @returns {Promise<boolean>} whether all are saved */
   async function saveRefused() {
-    for (const [option, { text, problem }] of Object.entries(sent.current))
+    for (const [option, { text, problem }] of Object.entries(sent))
       if ((await problem) && (await send(option, text))) {
         notices.refuse(t('hands_unsaved'));
         return false;
@@ -45,8 +63,8 @@ export function Hands({ item }) {
   }
   /** @param {string} option @param {string} text */
   async function send(option, text) {
-    sent.current[option] = { text, problem: save(option, text) };
-    const problem = await sent.current[option].problem;
+    sent[option] = { text, problem: save(option, text) };
+    const problem = await sent[option].problem;
     setProblems((old) => ({ ...old, [option]: problem }));
     if (!problem) setTyped((old) => (old[option] === text ? { ...old, [option]: undefined } : old));
     return problem;

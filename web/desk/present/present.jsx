@@ -124,7 +124,7 @@ function CurrentItem({ item }) {
       <NextBallot />
       <DeckStrip />
       {item.questions && <QuestionSlide item={item} />}
-      {ui.counting && takesHands(item) && <Hands key={item.round} item={item} />}
+      {ui.counting && takesHands(item) && <Hands key={`${item.id}/${item.round}`} item={item} />}
       {item.status === 'waiting' && item.note && <UserText as="p" class="item-note" text={item.note} />}
       {item.kind === 'swot' && <Board item={item} />}
       {item.kind === 'vote' && !isCarrying(state, ui) && !is_behind_plan && <VoteResult item={item} />}
