@@ -53,6 +53,17 @@ bool is_option_sent(const workshop& state, const item_state& vote, const option&
     return is_staff(who) || !is_option_hidden(state, vote, one);
 }
 
+std::vector<std::string> placeholders_in(const workshop& state, const item_state& vote, audience who) {
+    std::vector<std::string> ids;
+    if (vote.as_logged == nullptr) return ids;
+    for (std::size_t i = 0; i < vote.plan.options.size(); ++i) {
+        const option& one = vote.plan.options[i];
+        if (one.text != vote.as_logged->options.at(i).text && is_option_sent(state, vote, one, who))
+            ids.push_back(one.id);
+    }
+    return ids;
+}
+
 bool share_a_wording(const local_text& a, const local_text& b) {
     return std::any_of(a.by_language.begin(), a.by_language.end(), [&](const auto& one) {
         return std::any_of(
@@ -163,11 +174,7 @@ vote_settings visible_item::settings() const {
     for (const vote_round& one : item_->rounds) vote.quorums.push_back(one.box->entitled().quorum.value_or(0));
     if (std::adjacent_find(vote.quorums.begin(), vote.quorums.end(), std::not_equal_to<>()) == vote.quorums.end())
         vote.quorums.clear();
-    for (std::size_t i = 0; item_->as_logged != nullptr && i < plan.options.size(); ++i) {
-        const option& one = plan.options[i];
-        if (one.text != item_->as_logged->options.at(i).text && is_option_sent(*state_, *item_, one, who_))
-            vote.placeholders.push_back(one.id);
-    }
+    vote.placeholders = placeholders_in(*state_, *item_, who_);
     if (who_ == audience::assistant)
         for (const std::string& term : item_->hide_requests) vote.hide_requests.emplace(term, ballot_text{});
     if (is_staff(who_)) {
