@@ -137,6 +137,10 @@ async function liveVote(setting) {
     ballots.forEach((points, at) => voters[at].cast('priorities', { points }));
     for (const [id, points] of ballots.flatMap(Object.entries)) totals[id] = (totals[id] ?? 0) + points;
     await stage.showsCounts(totals);
+    await desk.sees(
+      'the groups’ turnout, which comes a moment later',
+      () => document.querySelector('.group-list [data-all]') !== null,
+    );
     await camera.save('console', desk);
     await camera.save('projector', stage);
 
