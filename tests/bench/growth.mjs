@@ -148,10 +148,15 @@ const cloud = (writers) => ({
   measure: (share) => receiptsBesideCloud(scaled(writers, share)),
 });
 
-const voting = (store, workshops) => ({
-  id: `${workshops} workshops on ${store}`,
+const voting = (store, workshops, has_downloads = false) => ({
+  id: `${workshops} workshops on ${store}${has_downloads ? ', with downloads' : ''}`,
   measure: (share) =>
-    votingWorkshops(store, scaled(workshops, share), Math.ceil(scaled(10_000, share) / scaled(workshops, share))),
+    votingWorkshops(
+      store,
+      scaled(workshops, share),
+      Math.ceil(scaled(10_000, share) / scaled(workshops, share)),
+      has_downloads,
+    ),
 });
 
 /** A figure of the first cell, which is named after its unit. */
@@ -226,10 +231,12 @@ export const growthGoals = [
     cells: [cloud(100), cloud(0)],
     measures: [ratio('ms', 3, 'p95, against no words')],
   },
-  ...['SQLite', 'PostgreSQL'].map((store) => ({
-    row: 24,
-    what: `receipt while 200 workshops of 50 phones vote, ${store}`,
-    cells: [voting(store, 200), voting(store, 1)],
-    measures: [ratio('ms', 2, 'p99, against one workshop of 10,000')],
-  })),
+  ...['SQLite', 'PostgreSQL'].flatMap((store) =>
+    [true, false].map((has_downloads) => ({
+      row: 24,
+      what: `receipt while 200 workshops of 50 phones vote, ${store}, ${has_downloads ? 'with' : 'without'} downloads`,
+      cells: [voting(store, 200, has_downloads), voting(store, 1)],
+      measures: [ratio('ms', 2, 'p99, against one workshop of 10,000')],
+    })),
+  ),
 ];

@@ -64,11 +64,11 @@ async function download(workshop) {
 }
 
 /**
- * Of several workshops, one also downloads its documents.
  * @param {keyof typeof stores} store @param {number} count of workshops @param {number} size phones in each
+ * @param {boolean} has_downloads one workshop also downloads its documents
  * @returns {Promise<{ms: number}>} the receipts' p99
  */
-export async function votingWorkshops(store, count, size) {
+export async function votingWorkshops(store, count, size, has_downloads) {
   const server = await stores[store](),
     workshops = [];
   try {
@@ -78,7 +78,7 @@ export async function votingWorkshops(store, count, size) {
     await sleep(1000); // every phone has the open vote
     const [times] = await Promise.all([
       voteOnce(shuffled, { item: vote.id, seconds: SECONDS, ballotOf }),
-      count > 1 && download(workshops[0]),
+      has_downloads && download(workshops[0]),
     ]);
     for (const workshop of workshops) {
       const organiser = await join(workshop, { role: 'organiser', key: workshop.keys.organiser });
