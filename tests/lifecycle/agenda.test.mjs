@@ -5,6 +5,7 @@ import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { METHODS } from '../../web/shared/question_types.js';
 import { facilitator, server, voters } from '../browser/room/suite.mjs';
 import { agendaOf, poll } from '../support/agenda.mjs';
 import { admin, call, create, outcome, readJson } from '../support/http.mjs';
@@ -22,7 +23,7 @@ test(
   { long: true },
   async (t) => {
     const methods = filesIn('../counting/agendas/');
-    assert.equal(methods.length, 27);
+    assert.equal(methods.length, Object.keys(METHODS).length);
     let running;
     for (const [index, [name, file]] of [...methods, ...filesIn('../../server/agendas/')].entries()) {
       // A server limits how many different join codes one address may try.
