@@ -73,7 +73,7 @@ test('a vote with its runoff, an annulled predecessor and a side question is one
   const page = await day.page();
   assert.match(page, /^★ 2 options adopted\nThe runoff settled the tie in favour of School$/m);
   assert.match(page, /runoff to settle the tie: “School” \(4 votes\), “Shop” \(1 vote\)/);
-  assert.match(page, /^“What comes first\?” · Ballots: 1 of 7 · This round was annulled: It was a test$/m);
+  assert.match(page, /^“What comes first\?” · Ballots: 1 · This round was annulled: It was a test$/m);
   assert.match(page, /^“Lunch\?” · Ballots: 5 of 7 · B \(5\)/m);
   assert.equal(page.match(/^\| \d.*Shop/gm).length, 1, 'only the vote that counts has a chart');
 });
@@ -116,8 +116,8 @@ test('each vote that counts has a page, and every other vote has one line', asyn
   const page = await day.page();
   assert.deepEqual(page.match(/^# .*/gm), ['# What comes first?', '# Which fair?']);
   assert.equal(page.match(/Check code/g).length, 2);
-  assert.deepEqual(page.match(/^“.*” · Ballots: 5 of 7/gm), [
-    '“Out of order?” · Ballots: 5 of 7',
+  assert.deepEqual(page.match(/^“.*” · Ballots: 5( of 7)?/gm), [
+    '“Out of order?” · Ballots: 5',
     '“Lunch?” · Ballots: 5 of 7',
   ]);
   assert.doesNotMatch(page, /tie_break|[0-9a-f]{32}/);

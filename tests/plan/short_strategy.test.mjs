@@ -79,7 +79,7 @@ test('a short strategy states an annulled vote and a poll, and stays short when 
   await day.act('void', { item: 'second', text: 'Out of order' });
   await record(day.server, { approve: { number: 1, body: 'The board', date: new Date().toISOString().slice(0, 10) } });
   const text = await day.strategy();
-  assert.match(text, /^“Which fair\?” · Ballots: 6 of 6 · .*Out of order$/m);
+  assert.match(text, /^“Which fair\?” · Ballots: 6 · .*Out of order$/m);
   assert.match(text, /^“Ready\?” · Ballots: 6 of 6 · A \(6\)/m);
   assert.match(text, /Version 1 .*The board/);
   assert.doesNotMatch(text, /Contents|Milan/);
