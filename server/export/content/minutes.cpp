@@ -183,14 +183,13 @@ void demote_unused_priorities(minutes& told) {
     }
 }
 
-void number_votes(const workshop& state, minutes& told) {
+void number_listed_votes(const workshop& state, minutes& told) {
     std::map<const item_state*, std::size_t> numbers;
     for (const auto& it : state.items())
         if (!it->rounds.empty() && state.replacement_of(it->plan.id) == nullptr)
             numbers.emplace(it.get(), numbers.size() + 1);
     for (decision& one : told.decisions) {
         const item_state* vote = state.find(one.plan.id);
-        one.number = numbers.emplace(vote, numbers.size() + 1).first->second;
         while (const item_state* replacement = state.replacement_of(vote->plan.id)) vote = replacement;
         one.listed_number = numbers[vote];
     }
@@ -307,15 +306,20 @@ minutes minutes_of(const chronicle& of, utc_seconds now, disclosure::audience re
     told.history = history_without_hidden_text(of);
     told.hidden_texts = count_hidden_texts(state);
     told.ends_early = of.ends_early();
+    std::size_t number = 0;
     for (const auto& it : state.items()) {
         told.items.push_back(it->plan);
         if (it->rounds.empty()) continue;
+        ++number;
         told.reasons[it->plan.id] = reasons_about(state, it->plan.id, false);
         told.has_weights = told.has_weights || !it->plan.weighting.weights.empty();
-        for (const vote_round& round : it->rounds) told.decisions.push_back(decision_of(of, *it, round, reader));
+        for (const vote_round& round : it->rounds) {
+            told.decisions.push_back(decision_of(of, *it, round, reader));
+            told.decisions.back().number = number;
+        }
     }
     demote_unused_priorities(told);
-    number_votes(state, told);
+    number_listed_votes(state, told);
     add_earlier_motions(state, told);
     add_annulled_outcomes_to_plan(told);
     told.began = told.strategy.held > 0 ? told.strategy.held : state.created_at();

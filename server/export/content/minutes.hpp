@@ -57,7 +57,7 @@ struct public_question {
 // One round of one vote.
 struct decision {
     item plan;               // in the wording that the round's voters saw
-    std::size_t number = 0;  // the vote's own: its `listed_number`, or one after the last of those if it was replaced
+    std::size_t number = 0;  // of the vote on the agenda, from 1
     round_number round = 1;
     round_number rounds = 1;  // of the vote
     bool stands = false;      // its verdict is that of the vote (item_state::standing)
