@@ -33,7 +33,7 @@ const filesOf = (documents, vote, lang) => ({
   }),
 });
 
-function* lineFaults(vote, annulments, { open, closed, documents }, lang) {
+function* lineFaults(vote, annulments, { open, closed, documents, is_reopened }, lang) {
   const [line] = textsOf(closed.projector, '[data-history]');
   if (!line) return yield ['projector', 'has no history line'];
 
@@ -50,8 +50,11 @@ function* lineFaults(vote, annulments, { open, closed, documents }, lang) {
   }
   for (const name of ['projector', 'console']) {
     const lines = textsOf(open[name], '[data-history]');
-    if (lines.length !== 1 || !lines[0].startsWith(line) || lines[0] === line)
-      yield [name, `must have the history line and a request while open, but has ${JSON.stringify(lines)}`];
+    if (lines.length !== 1 || !lines[0].startsWith(line) || (lines[0] === line) !== is_reopened)
+      yield [
+        name,
+        `must have the history line while open, with a request unless reopened, but has ${JSON.stringify(lines)}`,
+      ];
   }
   if (!textsOf(documents.report, '[data-history]').includes(line)) yield ['report', 'lacks the history line'];
   for (const [name, text] of Object.entries(filesOf(documents, vote, lang)))
@@ -125,7 +128,12 @@ export function* historyFaults(meeting, { screens, documents }, lang) {
     if (is_corrected) yield* correctionFaults(meeting.correction, closed);
 
     if (annulments.length > 0) {
-      yield* lineFaults(vote, annulments, { open, closed, documents }, lang);
+      yield* lineFaults(
+        vote,
+        annulments,
+        { open, closed, documents, is_reopened: meeting.reopened_step === step },
+        lang,
+      );
       yield* phoneFaults({ open, closed });
       for (const annulment of annulments) yield* recordFaults(meeting, vote, annulment, documents, lang);
     } else {

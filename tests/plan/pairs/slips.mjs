@@ -151,6 +151,7 @@ export const SLIPS = {
     suits: (vote) => vote.secrecy !== 'secret',
     async midway(meeting, step) {
       for (const command of ['close', 'open']) await meeting.onVote(command, step);
+      meeting.reopened_step = step;
     },
   },
   restart: { restarts: true },
