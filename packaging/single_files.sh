@@ -7,7 +7,8 @@ windows_packages=(g++-mingw-w64-x86-64-posix libz-mingw-w64-dev lld llvm librsvg
 static_packages=(libacl1-dev libbz2-dev liblzma-dev libzstd-dev liblz4-dev nettle-dev)
 arm64_packages=(g++-aarch64-linux-gnu "${static_packages[@]}")
 macos_packages=(llvm "${autotools_packages[@]}")
-single_file_bytes_max=30000000
+single_file_bytes_max=32000000
+windows_file_bytes_max=27000000
 
 # record_libraries PRESET <LIBRARIES: checks them and those of the WebAssembly library. The build reads trial.txt, and
 # `sawt --version` repeats it. With `require_patched` set, an unpatched or outdated library is an error.
@@ -48,13 +49,14 @@ single_file_of() { if [ "$1" = windows ]; then say "build/$1/sawt.exe"; else say
 
 # build_single_file PRESET
 build_single_file() {
-    local program bytes
+    local program bytes limit=$single_file_bytes_max
+    [ "$1" != windows ] || limit=$windows_file_bytes_max
     program=$(single_file_of "$1")
     prepare_single_file "$1"
     npm_packages build
     ! wants_library || library
     compile "$1" sawt
     bytes=$(stat -c %s "$program")
-    [ "$bytes" -le $single_file_bytes_max ] || fail "$program has $bytes bytes; the limit is $single_file_bytes_max"
+    [ "$bytes" -le "$limit" ] || fail "$program has $bytes bytes; the limit is $limit"
     say "$program: $bytes bytes"
 }

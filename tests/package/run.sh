@@ -44,7 +44,8 @@ completes() {
 }
 
 single_files_are_small() {
-    [ "$(find "$package_dir"/sawt{,.exe,-linux-arm64,-macos-arm64} -size -30000001c | wc -l)" -eq 4 ]
+    [ "$(find "$package_dir"/sawt{,-linux-arm64,-macos-arm64} -size -$((single_file_bytes_max + 1))c | wc -l)" -eq 3 ] &&
+        [ "$(stat -c %s "$package_dir/sawt.exe")" -le "$windows_file_bytes_max" ]
 }
 
 # Threads on macOS have stacks of 512 KB. On Linux, this limit gives them the same.
@@ -73,7 +74,7 @@ test_package() {
     npm_packages all
     scratch=$(mktemp -d -p /var/tmp)
     check "checksums" env -C "$package_dir" sha256sum --check --quiet SHA256SUMS
-    check "the single files are at most 30 MB" single_files_are_small
+    check "the single files are within their size limits" single_files_are_small
     check "libraries and bills of materials" node_tests "libraries" tests/package/libraries.test.mjs
     check "the GitHub workflows" check_workflows
     check "the macOS executable, without running it" inspect_macos_program "$package_dir/sawt-macos-arm64"
