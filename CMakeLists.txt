@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(sawt VERSION 0.8.0 DESCRIPTION "From a room full of people to an agreed, provable strategy" LANGUAGES CXX ASM)
+project(sawt VERSION 0.9.0 DESCRIPTION "From a room full of people to an agreed, provable strategy" LANGUAGES CXX ASM)
 
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
