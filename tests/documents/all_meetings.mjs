@@ -5,8 +5,16 @@ import { archiveOf, meetingNames } from './recordings.mjs';
 
 /** Of a release's data folder, the workshop with the features that it added. */
 function releaseMeeting({ version, archive, expected }) {
-  const { changed_rounds, planning, strategy, meeting, tied_day, features, workshop } = expected,
-    { code } = changed_rounds ?? planning?.plan ?? strategy?.day ?? meeting ?? tied_day ?? features?.day ?? workshop,
+  const { corrected_assembly, changed_rounds, planning, strategy, meeting, tied_day, features, workshop } = expected,
+    { code } =
+      corrected_assembly ??
+      changed_rounds ??
+      planning?.plan ??
+      strategy?.day ??
+      meeting ??
+      tied_day ??
+      features?.day ??
+      workshop,
     editions =
       code === planning?.plan.code
         ? { version_1: 'strategy.docx?version=1', report_1: 'progress.docx?report=1' }
