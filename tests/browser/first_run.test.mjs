@@ -47,10 +47,7 @@ async function leadClusterDay(desk, stage, answer) {
     const poster = () => stage.page.eval(() => document.querySelector('.poster')?.textContent);
     while (item === 'tables' && !(await isReady())) {
       const before = await poster();
-      await desk.keyUntil(
-        { key: ' ', code: 'Space', stays: true },
-        async () => (await isReady()) || (await poster()) !== before,
-      );
+      await desk.keyUntil({ key: ' ', code: 'Space' }, async () => (await poster()) !== before);
     }
     if (item === 'tables' || item === 'first') continue;
     if (!(await isAsking())) await asksWhat();
