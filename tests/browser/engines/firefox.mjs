@@ -10,6 +10,8 @@ const puppeteer = need('puppeteer-core');
 /** Firefox reports these as uncaught errors, even when a page closes a spare WebSocket. Chromium only logs them. */
 const SOCKET_FAILURE = /^(Firefox can’t establish a connection to the server at|The connection to) wss?:/;
 
+const CLICK_ATTEMPTS = 5;
+
 /** The middle of an element that can be clicked and stands still, brought into view; null until then. Runs in the page. */
 async function clickable(selector) {
   const element = document.querySelector(selector);
@@ -32,6 +34,31 @@ async function clickable(selector) {
   if (seen.closest('.notice')) return null; // it goes away by itself
   element.scrollIntoView({ block: 'center', inline: 'nearest', behavior: 'instant' });
   return box().top === now.top ? middle : null;
+}
+
+/**
+ * The page can move between measuring an element and clicking it. Until `finishClick` is called, a click that starts elsewhere
+ * does not reach the page. Runs in the page.
+ */
+function blockMissedClick(selector, point) {
+  const element = document.querySelector(selector),
+    listening = new AbortController(),
+    isUnder = ({ left, right, top, bottom }) =>
+      left <= point[0] && point[0] <= right && top <= point[1] && point[1] <= bottom;
+  let has_missed = false;
+  const guard = (event) => {
+    if (event.type === 'pointerdown')
+      has_missed = !event.target.closest(selector) && !(element && isUnder(element.getBoundingClientRect()));
+    if (!has_missed) return;
+    event.preventDefault();
+    event.stopImmediatePropagation();
+  };
+  for (const type of ['pointerdown', 'mousedown', 'pointerup', 'mouseup', 'click'])
+    addEventListener(type, guard, { capture: true, signal: listening.signal });
+  window.finishClick = () => {
+    listening.abort();
+    return has_missed;
+  };
 }
 
 class Page {
@@ -65,8 +92,15 @@ class Page {
 
   /** Puppeteer's own waiting makes code of text in the page, which the pages' policy forbids up to Firefox ESR 140; this asks from outside. */
   async click(selector) {
-    const at = await until(`${selector} takes a click`, () => this.eval(clickable, selector), { timeoutMs: 20_000 });
-    await this.raw.mouse.click(...at);
+    for (let attempt = 0; attempt < CLICK_ATTEMPTS; attempt++) {
+      const at = await until(`${selector} takes a click`, () => this.eval(clickable, selector), { timeoutMs: 20_000 });
+      await this.eval(blockMissedClick, selector, at);
+      await this.raw.mouse.click(...at);
+      // A click that leaves or closes the page has not missed.
+      const has_missed = await this.eval(() => window.finishClick?.()).catch(() => false);
+      if (!has_missed) return;
+    }
+    throw new Error(`${selector} moved away from ${CLICK_ATTEMPTS} clicks`);
   }
 
   async type(selector, text) {
