@@ -143,8 +143,8 @@ inEachEngine('the rules of a meeting', (place) => {
     await entersMode(desk, 'present');
     for (const name of ['open', 'more-steps', 'hands']) await desk.click(act(name));
     for (const [name, hands] of Object.entries({ 'hands-a': '3', 'abstaining-hands': '1' })) {
-      await desk.page.raw.locator(field(name)).pressSequentially(hands);
-      await desk.page.raw.keyboard.press('Enter');
+      await desk.page.type(field(name), hands);
+      await desk.page.press('Enter');
     }
     await seesIn(desk, '.people-line', 'Voted: 4');
     await desk.presses('close');
