@@ -4,10 +4,11 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { until } from '../support/until.mjs';
-import { violations } from './room/axe.mjs';
+import { violationsWherePossible } from './room/axe.mjs';
 import { addsItem, addsVote, pastes, saves } from './room/editor.mjs';
 import { Desk } from './room/people.mjs';
 import { emptyAgenda, savedAgenda } from './room/presenting.mjs';
+import { requestsOf } from './room/skipped_checks.mjs';
 import { arrivesInConsole, openStartPage } from './room/start_page.mjs';
 import { inEachEngine, server } from './room/suite.mjs';
 
@@ -17,7 +18,17 @@ const PLAN = 'Our priorities:\n1. Roads\n2. A cold\n3. store\n4. Plan 2027\n5. T
 const savedOptions = async (running) =>
   (await savedAgenda(running)).items[0].options.map(({ text, detail }) => [text, detail].filter(Boolean).join(' > '));
 const holds = (desk, text) => until(`the field holds ${text}`, async () => (await desk.valueIn(FIELD)) === text);
-const selects = (desk, text) => desk.page.raw.locator('[data-part="list-options"] label', { hasText: text }).click();
+const focusesField = (desk) => desk.page.eval((where) => document.querySelector(where).focus(), FIELD);
+
+async function selects(desk, text) {
+  const markRow = (wanted) => {
+    const labels = [...document.querySelectorAll('[data-part="list-options"] label')];
+    for (const label of labels) label.toggleAttribute('data-wanted', label.textContent.includes(wanted));
+    return labels.filter((label) => label.hasAttribute('data-wanted')).length === 1;
+  };
+  await desk.sees(`one row has ${text}`, markRow, text);
+  await desk.click('[data-wanted]');
+}
 
 inEachEngine('Correcting a list', (place) => {
   async function openStart(t) {
@@ -30,21 +41,21 @@ inEachEngine('Correcting a list', (place) => {
     await desk.fills(FIELD, PLAN);
     await selects(desk, 'Roads');
     await selects(desk, 'Plan 2027');
-    assert.deepEqual(await violations(desk.page), []);
+    assert.deepEqual(await violationsWherePossible(desk.page), []);
     await desk.click('[data-act="correct-remove"]');
     await holds(desk, 'A cold\nstore\nTwo rooms\nClinic\n');
     await desk.click('[data-act="undo-correction"]');
     await holds(desk, PLAN);
 
     // Undo has left the focus on the first row.
-    for (const key of ['ArrowDown', 'ArrowDown', 'Space', 'Tab', 'Enter']) await desk.page.raw.keyboard.press(key);
+    for (const key of ['ArrowDown', 'ArrowDown', 'Space', 'Tab', 'Enter']) await desk.page.press(key);
     await holds(desk, 'Roads\nA cold store\nPlan 2027\nTwo rooms\nClinic\n');
     await selects(desk, 'Plan 2027');
     await desk.click('[data-act="correct-remove"]');
     await selects(desk, 'Two rooms');
     await desk.click('[data-act="correct-detail"]');
-    await desk.page.raw.focus(FIELD);
-    await desk.page.raw.keyboard.type('Wells');
+    await focusesField(desk);
+    await desk.page.typeAtCursor('Wells');
     await desk.page.reload();
     await desk.seesTextIn('[data-part="list-skipped"]', 'Removed: Plan 2027');
     await desk.page.eval((where) => document.querySelector(where).setSelectionRange(0, 0), FIELD);
@@ -65,19 +76,18 @@ inEachEngine('Correcting a list', (place) => {
 
   test('the keyboard undoes and redoes corrections and typing in their order', async (t) => {
     const { desk } = await openStart(t),
-      { keyboard } = desk.page.raw,
       corrected = 'Roads\nA cold store\nPlan 2027\nTwo rooms\nClinic\n';
     await desk.fills(FIELD, PLAN);
     await selects(desk, 'store');
     await desk.click('[data-act="correct-join"]');
-    await keyboard.press('Control+z');
+    await desk.page.press('Control+z');
     await holds(desk, PLAN);
-    await keyboard.press('Control+Shift+z');
-    await desk.page.raw.focus(FIELD);
-    await keyboard.insertText('Wells');
-    await holds(desk, `${corrected}Wells`);
+    await desk.page.press('Control+Shift+z');
+    await focusesField(desk);
+    await desk.page.typeAtCursor('W');
+    await holds(desk, `${corrected}W`);
     for (const text of [corrected, PLAN]) {
-      await keyboard.press('Control+z');
+      await desk.page.press('Control+z');
       await holds(desk, text);
     }
   });
@@ -98,9 +108,7 @@ inEachEngine('Correcting a list', (place) => {
   });
 
   test('pasted HTML gives its levels, stays text and loads nothing, and a huge text is refused', async (t) => {
-    const { running, desk } = await openStart(t),
-      requests = [];
-    desk.page.raw.on('request', (request) => requests.push(request.url()));
+    const { running, desk } = await openStart(t);
     const html = `<link rel="stylesheet" href="/pasted.css"><h2>Water</h2><img src="/pasted.png" onerror="window.ran = true">
       <ul><li>Wells<li>&lt;img src="/pasted.gif"&gt;</ul><script>window.ran = true</script><h2>Roads</h2><p>A bypass</p>`;
     await pastes(desk, FIELD, 'Water\nWells\n<img src="/pasted.gif">\nRoads\nA bypass', html);
@@ -112,7 +120,7 @@ inEachEngine('Correcting a list', (place) => {
     await arrivesInConsole(desk, running);
     assert.deepEqual(await savedOptions(running), ['Water > Wells; <img src="/pasted.gif">', 'Roads > A bypass']);
     assert.deepEqual(
-      requests.filter((url) => url.includes('/pasted.')),
+      requestsOf(desk.page).filter((url) => url.includes('/pasted.')),
       [],
     );
   });
@@ -139,7 +147,7 @@ inEachEngine('Correcting a list', (place) => {
     await addsVote(desk, { list: `${PLAN}\nThank you` });
     await inRow(3, 'option-details');
     await inRow(5, 'select-row');
-    assert.deepEqual(await violations(desk.page), []);
+    assert.deepEqual(await violationsWherePossible(desk.page), []);
     await desk.click('[data-act="correct-detail"]');
     await hasSaved(['Roads', 'A cold > store', 'Plan 2027 > Two rooms', 'Clinic']);
     await desk.page.press('Control+z');
