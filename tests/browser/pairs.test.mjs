@@ -83,8 +83,9 @@ const linesOf = (pages) => pages.flatMap(({ rows }, at) => [`page ${at + 1} of $
 inEachEngine('a corrected slip on the projector', (place) => {
   test('the chart has the rows, positions and pages of a clean day', async (t) => {
     const running = await server(t, null),
-      context = await place.context(t),
-      clean = await chartsOf(context, running, []);
+      context = await place.context(t);
+    await context.page(); // WebKit ends its session when the last window closes
+    const clean = await chartsOf(context, running, []);
     for (const pages of Object.values(clean)) assert.ok(pages.flatMap(({ rows }) => rows).length >= 9);
     for (const slips of PAIRS)
       await t.test(slips.join('+'), async () => {

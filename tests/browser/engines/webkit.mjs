@@ -187,7 +187,9 @@ class Session {
       this.used = true;
       return new Page(this, await this.call('GET', '/window'));
     }
-    return new Page(this, (await this.call('POST', '/window/new', { type: 'window' })).handle);
+    // The current window may have been closed, and a new one needs an opener.
+    const opener = this.#current ?? (await this.call('GET', '/window/handles'))[0];
+    return new Page(this, (await this.onWindow(opener, 'POST', '/window/new', { type: 'window' })).handle);
   }
 
   async close() {
