@@ -355,7 +355,9 @@ if (is_watcher) {
   followCalls(() => store.state.room.connected === 0);
   keepAwake();
 }
-document.fonts?.addEventListener?.('loadingdone', () => {
+// WebKit sends no `loadingdone` event, so the projector waits for each font.
+document.fonts?.forEach(async (font) => {
+  await font.loaded.catch(() => {});
   projector.measure = createMeasure();
   show();
 });
