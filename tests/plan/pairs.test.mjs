@@ -18,6 +18,9 @@ import { selectedPairs } from './pairs/selection.mjs';
 import { startInTheEvening } from './pairs/server.mjs';
 import { SLIPS } from './pairs/slips.mjs';
 
+/** A server lets one address try only 60 join codes at once, and each pair and clean day has its own. */
+const PAIRS_PER_SERVER = 48;
+
 /** Pauses as `hold` does. @returns by language, the texts to compare and the faults in the history */
 async function* observe(ready, { day, slips, languages }) {
   const screens = new Map(languages.map((lang) => [lang, []])),
@@ -44,9 +47,8 @@ function faultsOf(clean, slipped) {
   return [...differences, ...slipped.faults];
 }
 
-test('a corrected slip changes the history, and nothing else', async (t) => {
-  const pairs = selectedPairs();
-  assert.ok(pairs.length > 0, 'SAWT_PAIRS matches no pair');
+/** Holds the pairs and their clean days on one server, with a subtest for each pair. */
+async function comparePairs(t, pairs) {
   const server = await startInTheEvening(t),
     cleanOf = (day) => ({ day, slips: [], languages: ['ar', 'en'] }),
     clean_days = new Map(pairs.map(({ day }) => [day, cleanOf(day)])),
@@ -69,4 +71,11 @@ test('a corrected slip changes the history, and nothing else', async (t) => {
       );
       if (messages.length > 0) assert.fail([`SAWT_PAIRS='${pair.name}', with seed ${seed}:`, ...messages].join('\n'));
     });
+}
+
+test('a corrected slip changes the history, and nothing else', async (t) => {
+  const pairs = selectedPairs();
+  assert.ok(pairs.length > 0, 'SAWT_PAIRS matches no pair');
+  for (let at = 0; at < pairs.length; at += PAIRS_PER_SERVER)
+    await comparePairs(t, pairs.slice(at, at + PAIRS_PER_SERVER));
 });

@@ -1,4 +1,4 @@
-// The one server of all pairs. It starts on an evening, and its first restart is on the next morning. Its time zone is UTC.
+// A server that many pairs share. It starts on an evening, and its first restart is on the next morning. Its time zone is UTC.
 
 import { join } from 'node:path';
 
