@@ -3,6 +3,7 @@
 // A day has the groups of its voters, and its steps in order. A step with `contrary` is a vote in which a slip can happen.
 // `ballots` and `contrary` take the vote's options and give one ballot for each voter; the second lead to another outcome.
 // `present` is the number that the chair confirms at the close.
+// `quorum` is the number of ballots without which a round has no outcome.
 
 const text = (ar, en) => ({ ar, en });
 
@@ -126,6 +127,7 @@ const ASSEMBLY_STEPS = [
       options: optionsOf({ yes: ['نعم', 'Yes'], no: ['لا', 'No'] }),
     },
     present: MEMBERS.length + 1,
+    quorum: 10,
     ballots: choices('00000000110'),
     contrary: choices('11111111111'),
   },

@@ -116,9 +116,9 @@ export function* historyFaults(meeting, { screens, documents }, lang) {
     const vote = meeting.vote(step),
       annulments = meeting.annulments.filter((one) => one.step === step),
       [open, closed] = screens.filter((one) => one.step === step).map(({ pages }) => pages),
-      final_ballots = meeting.day.members.length;
+      enough_ballots = Math.max(meeting.day.members.length / 2, meeting.day.steps[step].quorum ?? 0);
 
-    const has_other_result = annulments.some(({ is_contrary, ballots }) => is_contrary && 2 * ballots >= final_ballots),
+    const has_other_result = annulments.some(({ is_contrary, ballots }) => is_contrary && ballots >= enough_ballots),
       has_earlier_motion = !!vote.in_favour && annulments.some(({ item }) => item !== vote.id);
     yield* noticeFaults('other-result', has_other_result, vote, documents, lang);
     yield* noticeFaults('earlier-motion', has_earlier_motion, vote, documents, lang);
