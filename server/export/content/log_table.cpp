@@ -3,6 +3,7 @@
 #include "server/export/content/ballot_cells.hpp"
 #include "server/export/content/sheet_text.hpp"
 #include "server/export/content/notice_text.hpp"
+#include "server/export/words.hpp"
 #include "server/record/results/round_wording.hpp"
 
 #include <algorithm>
