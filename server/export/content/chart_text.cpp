@@ -3,6 +3,7 @@
 #include "server/export/content/annulled.hpp"
 #include "server/export/accent.hpp"
 #include "server/export/content/sheet_text.hpp"
+#include "server/export/content/strategy_parts.hpp"
 #include "server/export/html.hpp"
 #include "server/export/text_direction.hpp"
 #include "server/export/words.hpp"
