@@ -60,8 +60,13 @@ async function comparePairs(t, pairs) {
     for (const one of waiting) assert.equal((await runs.get(one).next()).value, pause);
     await server.restart(pause);
   }
-  const finish = async (one) => (await runs.get(one).next()).value,
-    clean = new Map();
+  async function finish(one) {
+    const run = runs.get(one);
+    // A finished generator still holds its pages. linkedom keeps each node in a WeakMap, and V8 stalls at about two million entries.
+    runs.delete(one);
+    return (await run.next()).value;
+  }
+  const clean = new Map();
   for (const [day, one] of clean_days) clean.set(day, await finish(one));
 
   for (const pair of pairs)
