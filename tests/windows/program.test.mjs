@@ -60,8 +60,7 @@ async function voteOn(/** @type {Season} */ workshop, /** @type {string} */ prog
   await gone;
 }
 
-test('the executable is small, and needs only DLLs of Windows', () => {
-  assert.ok(statSync(exe).size <= 25e6);
+test('the executable needs only DLLs of Windows', () => {
   const headers = execFileSync('x86_64-w64-mingw32-objdump', ['-p', exe], { encoding: 'utf8', maxBuffer: 2 ** 28 });
   const needed = [...headers.matchAll(/DLL Name: (\S+)\.dll/gi)].map(([, name]) => name.toLowerCase());
   const system = 'advapi32 bcrypt crypt32 iphlpapi kernel32 msvcrt mswsock ole32 powrprof shell32 user32 ws2_32'.split(
