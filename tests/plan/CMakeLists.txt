@@ -13,5 +13,5 @@ foreach(name added_content annulled_votes assistant_effects attendance attendanc
     ENVIRONMENT "SAWT_PROGRAM=$<TARGET_FILE:sawt>;SAWT_FAULT_SHIM=$<TARGET_FILE:fault_shim>")
 endforeach()
 set_tests_properties(plan_attendance_grid plan_register_history plan_register_limits PROPERTIES TIMEOUT 900)  # sanitizers slow their long cases
-set_tests_properties(plan_rounds_search PROPERTIES TIMEOUT 7200)  # the complete search of `./dev test full`
+set_tests_properties(plan_rounds_search PROPERTIES TIMEOUT 14400)  # the complete search of `./dev test full`, with sanitizers
 set_tests_properties(plan_pairs PROPERTIES TIMEOUT 3600)  # every slip on every day, in `./dev test full`
