@@ -1,4 +1,4 @@
-// A minimal WebSocket client that uses nothing newer than protocol 1.0, and a server for it.
+// A minimal WebSocket client, and a server for it.
 
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
