@@ -8,7 +8,6 @@
 #include <map>
 #include <optional>
 #include <string>
-#include <string_view>
 
 namespace sawt {
 
@@ -33,8 +32,7 @@ workshop_attendance attendance_of(const workshop& state);
 // Never rounded across the vote's quorum. `voters` must not be 0.
 decimal turnout_percent(const item& vote, std::uint64_t ballots, std::uint64_t voters);
 
-// What follows serves the released members `voters`, `basis` and `here`, which count connections. No screen or
-// document uses it.
+// What follows counts connections, as the `voters` of a closing entry do. Notices and the plan use it.
 
 // The most people who can be present in the current round of a vote that uses paper, without raised hands. Connections
 // do not tell, because the owner of an idle phone may have handed in a paper. Nothing for any other round.
@@ -57,7 +55,5 @@ struct round_turnout {
 };
 
 round_turnout turnout_of(const workshop& state, const item_state& vote, const vote_round& round);
-
-std::string_view to_text(turnout_basis basis);
 
 }  // namespace sawt

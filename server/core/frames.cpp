@@ -165,13 +165,12 @@ std::string newest_ballot(const visible_voter& of, const std::string& item, cons
 
 std::string common_welcome(
     const visible_workshop& of, const result_finder& results, std::span<const std::string> in, welcome_scope scope) {
-    const item_scope items = scope == welcome_scope::with_past_items ? item_scope::all : item_scope::current;
     std::string common = "{";
     const bool has_budget = scope == welcome_scope::within_budget || scope == welcome_scope::with_item_deltas;
-    nlohmann::json view = in_language(workshop_view(of, items), in);
+    nlohmann::json view = in_language(workshop_view(of), in);
     if (scope == welcome_scope::with_item_deltas) omit_repeated_members(view["items"]);
     add_json(common, "workshop", view.dump());
-    std::vector<visible_round> rounds = of.current_rounds(items);
+    std::vector<visible_round> rounds = of.current_rounds(item_scope::current);
     if (of.reader() == disclosure::audience::assistant) rounds.clear();
     if (has_budget) std::ranges::stable_sort(rounds, std::greater{}, &visible_round::opened);
     const disclosure::projector_state stage = of.projector();
@@ -222,13 +221,13 @@ std::string welcome_frame(
 }
 
 std::string change_frame(const visible_workshop& of, const applied& did, std::int64_t now_ms, std::int64_t shown_ms,
-    bool is_compact, std::string_view ballot_keys) {
+    std::string_view ballot_keys) {
     json items = json::array();
     for (const std::string& id : did.items)
         if (const auto it = of.find(id)) items.push_back(item_view(*it));
     // Options are most of an item, and phones have had them since it was opened.
     const bool ends = did.opened || did.done == deed::close || did.done == deed::reveal || did.done == deed::hide;
-    if (is_participant(of.reader()) && is_compact && ends && !items.empty() && items[0].value("status", "") == "closed")
+    if (is_participant(of.reader()) && ends && !items.empty() && items[0].value("status", "") == "closed")
         items[0].erase("options");
     json change{{"type", "change"}, {"entry", of.last_entry()}, {"now", now_ms},
         {"do", did.done ? to_text(*did.done) : "opened"}, {"items", std::move(items)}, {"order", order_view(of)},
@@ -255,7 +254,6 @@ std::string room_frame(const visible_workshop& of, const presence& here) {
     add_number(view, "voters", turnout.voters);
     if (turnout.people) add_number(view, "people", *turnout.people);
     add_number(view, "voted", turnout.voted);
-    add_number(view, "here", turnout.here);
     if (turnout.open_vote) add_json(view, "turnout", turnout_view(*turnout.open_vote).dump());
     if (turnout.room) add_json(view, "attendance", room_attendance_view(*turnout.room).dump());
     if (!turnout.item.empty()) add_id(view, "item", turnout.item);
@@ -274,7 +272,6 @@ std::string room_frame(const visible_workshop& of, const presence& here) {
         add_number(groups, "connected", group.connected);
         add_number(groups, "voters", group.voters);
         if (group.voted) add_number(groups, "voted", *group.voted);
-        if (group.here) add_number(groups, "here", *group.here);
         if (group.of) add_number(groups, "of", *group.of);
         groups += '}';
     }

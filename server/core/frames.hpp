@@ -46,7 +46,6 @@ std::string newest_ballot(const visible_voter& of, const std::string& item, cons
 
 enum class welcome_scope : std::uint8_t {
     current,           // voters get the items that are open or on the projector; other roles get all that they may see
-    with_past_items,   // voters too get all that they may see
     within_budget,     // as `current`, without the oldest tallies if the welcome would be large
     with_item_deltas,  // as `within_budget`, and items omit what they share with earlier ones
 };
@@ -58,7 +57,7 @@ std::string common_welcome(const visible_workshop& of, const result_finder& resu
 std::string welcome_frame(
     const visible_workshop& of, const guest& who, const presence& here, std::int64_t now_ms, std::string_view common);
 std::string change_frame(const visible_workshop& of, const applied& did, std::int64_t now_ms, std::int64_t shown_ms = 0,
-    bool is_compact = true, std::string_view ballot_keys = {});
+    std::string_view ballot_keys = {});
 std::string plan_frame(const visible_workshop& of);
 std::string room_frame(const visible_workshop& of, const presence& here);
 

@@ -134,9 +134,7 @@ hello read_hello(const json& from) {
     h.group = maybe_text(from, "group");
     h.card = maybe_text(from, "card").value_or("");
     h.wants_questions = maybe_flag(from, "questions").value_or(false);
-    h.is_paced = maybe_flag(from, "paced").value_or(false);
     h.wants_item_deltas = maybe_flag(from, "item_deltas").value_or(false);
-    h.is_on_demand = maybe_flag(from, "on_demand").value_or(false);
     h.name = maybe_name(from);
     if (from.contains("table") && !from["table"].is_null()) h.table = id_of(from, "table");
     if (const auto lang = maybe_text(from, "lang")) take_language(h, *lang);
@@ -144,8 +142,7 @@ hello read_hello(const json& from) {
     if (from.contains("since")) h.wants.since = whole_of(from, "since");
     h.wants.history = maybe_flag(from, "history").value_or(false);
     if (from.contains("screen")) h.screen = read_screen(from["screen"]);
-    if (from.contains("compact") && !from["compact"].is_boolean()) throw wrong{"compact must be true or false"};
-    h.is_compact = from.value("compact", h.as == role::voter && (from.contains("also") || from.contains("since")));
+    h.is_compact = maybe_flag(from, "compact").value_or(false);
     return h;
 }
 
@@ -154,7 +151,6 @@ cast read_cast(const json& from) {
     c.id = request_id_of(from);
     c.item = id_of(from, "item");
     c.round = whole_of(from, "round");
-    // Beside a ballot the member is ignored, as any unknown one was in earlier versions.
     if (!from.contains("ballot")) c.encrypted = maybe_text(from, "encrypted");
     if (c.encrypted && c.encrypted->size() > encrypted_ballot_bytes_max)
         throw wrong{"encrypted must have at most " + std::to_string(encrypted_ballot_bytes_max) + " bytes"};
@@ -291,11 +287,13 @@ message read_of_type(const std::string& type, const json& from) {
     throw wrong{"unknown type"};
 }
 
-// The three messages that come by the thousand, in the form that JSON.stringify gives them, are read without building a
-// value. What is anything but plain is left to the readers above: only they say that a message is wrong.
+// Ballots, in the form that JSON.stringify gives them, are read without building a value. What is anything but plain is
+// left to the readers above: only they say that a message is wrong.
 constexpr std::size_t plain_bytes_max = json_limits{}.bytes_max;
 
-std::optional<cast> read_plain_cast(plain_json from) {
+std::optional<cast> read_plain_cast(std::string_view sent) {
+    plain_json from(sent);
+    if (sent.size() > plain_bytes_max || !from.take(R"({"type":"cast")")) return std::nullopt;
     cast c;
     unsigned seen = 0;
     const auto id = [&](unsigned member, std::string& into, std::size_t least) {
@@ -328,68 +326,12 @@ std::optional<cast> read_plain_cast(plain_json from) {
     return c;
 }
 
-// Of a voter.
-std::optional<hello> read_plain_hello(plain_json from) {
-    std::optional<std::string_view> token, sealed, group, lang, card;
-    hello h;
-    bool says_compact = false;
-    while (from.take(",")) {
-        if (!says_compact && from.take(R"("compact":true)")) {
-            says_compact = true;
-            continue;
-        }
-        if (!h.is_paced && from.take(R"("paced":true)")) {
-            h.is_paced = true;
-            continue;
-        }
-        if (!h.is_on_demand && from.take(R"("on_demand":true)")) {
-            h.is_on_demand = true;
-            continue;
-        }
-        if (!h.wants.since && from.take(R"("also":[],"since":)")) {  // as nearly every phone says it
-            h.wants.since = from.whole();
-            if (!h.wants.since || *h.wants.since > 0xffffffffu) return std::nullopt;
-            continue;
-        }
-        auto* const into = from.take(R"("token":)") ? &token
-            : from.take(R"("sealed":)")             ? &sealed
-            : from.take(R"("group":)")              ? &group
-            : from.take(R"("card":)")               ? &card
-            : from.take(R"("lang":)")               ? &lang
-                                                    : nullptr;
-        if (into == nullptr || into->has_value()) return std::nullopt;
-        *into = from.text();
-        if (!into->has_value()) return std::nullopt;
-    }
-    if (!from.take("}") || !from.at_end()) return std::nullopt;
-    h.is_compact = says_compact || h.wants.since.has_value();
-    h.token = token.value_or("");
-    h.sealed = sealed.value_or("");
-    h.card = card.value_or("");
-    if (group) h.group.emplace(*group);
-    if (lang) take_language(h, *lang);
-    return h;
-}
-
-std::optional<message> read_plain(std::string_view text) {
-    plain_json from(text);
-    if (text.size() > plain_bytes_max) return std::nullopt;
-    if (from.take(R"({"type":"cast")")) {
-        if (auto c = read_plain_cast(from)) return *std::move(c);
-    } else if (from.take(R"({"type":"hello","role":"voter")")) {
-        if (auto h = read_plain_hello(from)) return *std::move(h);
-    } else if (from.take(R"({"type":"ping","t":)")) {
-        if (const auto t = from.whole(); t && from.take("}") && from.at_end()) return ping{std::to_string(*t)};
-    }
-    return std::nullopt;
-}
-
 }  // namespace
 
 std::string_view to_text(role who) { return role_names[static_cast<std::size_t>(who)]; }
 
 message read_message(std::string_view text) {
-    if (auto plain = read_plain(text)) return *std::move(plain);
+    if (auto plain = read_plain_cast(text)) return *std::move(plain);
     const auto from = parse_json(text);
     if (!from || !from->is_object()) return bad_message{{}, "not a JSON object", true};
     try {
@@ -415,7 +357,6 @@ std::variant<posted_hello, bad_message> read_posted_hello(std::string_view text)
     try {
         posted_hello said{read_hello(*from)};
         if (said.what.as != role::voter) throw wrong{"role must be voter: the other pages need a WebSocket"};
-        said.what.is_compact = true;  // protocol 1.0 had no such route
         if (from->contains("tag")) {
             said.tag = id_of(*from, "tag");
             said.entry = whole_of(*from, "entry");

@@ -47,7 +47,7 @@ struct hello {
     std::optional<std::string> table;  // where a voter sits
     std::optional<language> lang;
     wishes wants;
-    bool is_compact = true;  // false for a client that expects everything that protocol 1.0 sent
+    bool is_compact = false;  // of the staff: a large welcome may omit tallies
     bool wants_item_deltas = false;
     std::optional<screen_size> screen;     // of a stage that the room sees; the desk's picture of it gives none
     bool late = false;                     // came when only the places were left that are kept for who is known
@@ -57,8 +57,6 @@ struct hello {
     bool is_remote = false;                // came through the port for online access
     std::optional<std::string> watches{};  // came by a watch link: the vote that it is fixed to, or ""
     std::string lang_tag{};                // `lang` as it was sent, for choosing among the workshop's languages
-    bool is_paced = false;                 // the voter understands `pace`, so its heartbeats may slow down
-    bool is_on_demand = false;             // the voter gets live tallies only after `follow`
 };
 
 struct cast {

@@ -49,8 +49,6 @@ json round_view(const visible_round& round) {
     if (summary.was_seen) view["seen"] = true;
     if (!summary.annulled.empty()) view["void"] = to_json(summary.annulled);
     for (const auto& [option, why] : summary.annulled_options) view["void_options"][option] = to_json(why);
-    if (round.status() == item_status::closed && !is_participant(round.reader()))
-        view["basis"] = to_text(round.basis());
     for (const notice& one : round.notices()) view["notices"].push_back(to_json(one));
     for (const auto& [project, id] : round.projects_voted_on()) view["voted_on"][project] = id;
     return view;
@@ -320,8 +318,7 @@ json head_view(const visible_workshop& of) {
     for (const stakeholder_group& group : head.groups) groups.push_back(to_json(group));
     json view{{"code", head.code}, {"title", to_json(head.title)}, {"sample", head.is_sample},
         {"languages", head.languages}, {"groups", std::move(groups)}, {"group_required", head.rules.group_required},
-        {"group_limit", head.rules.group_limit}, {"ballots", ballots_of(head.methods)}, {"methods", head.methods},
-        {"digits", head.rules.digits}};
+        {"group_limit", head.rules.group_limit}, {"ballots", ballots_of(head.methods)}, {"digits", head.rules.digits}};
     if (of.reader() == disclosure::audience::watcher) view.erase("code");  // it would let them vote
     if (json locales = locales_json(head.languages); !locales.empty()) view["locales"] = std::move(locales);
     if (head.is_rehearsal) view["rehearsal"] = true;
@@ -341,9 +338,9 @@ json head_view(const visible_workshop& of) {
     return view;
 }
 
-json workshop_view(const visible_workshop& of, item_scope scope) {
+json workshop_view(const visible_workshop& of) {
     json items = json::array();
-    for (const visible_item& it : of.items(scope)) items.push_back(item_view(it));
+    for (const visible_item& it : of.items(item_scope::current)) items.push_back(item_view(it));
     json view = head_view(of);
     view["items"] = std::move(items);
     view["stage"] = stage_view_of(of);
@@ -353,7 +350,7 @@ json workshop_view(const visible_workshop& of, item_scope scope) {
 std::string tally_view(const visible_round& round, const result_finder& results, extent to) {
     const disclosure::visible_tally tally = round.tally(results);
     json view{{"type", "tally"}, {"item", round.item_id()}, {"round", round.number()}, {"entry", round.last_entry()},
-        {"ballots", tally.ballots}, {"voters", round.voters()}};
+        {"ballots", tally.ballots}};
     if (!is_participant(round.reader()) || round.status() == item_status::closed)
         view["attendance"] = attendance_view(round, tally.ballots);
     if (tally.by_channel) tell_channels(*tally.by_channel, view);

@@ -25,7 +25,7 @@ disclosure::audience audience_of(role who, bool on_tablet = false);
 // The workshop itself, without items and stage.
 nlohmann::json head_view(const visible_workshop& of);
 
-nlohmann::json workshop_view(const visible_workshop& of, item_scope scope = item_scope::current);
+nlohmann::json workshop_view(const visible_workshop& of);
 nlohmann::json item_view(const visible_item& it);
 nlohmann::json stage_view_of(const visible_workshop& of);
 

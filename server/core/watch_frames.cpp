@@ -60,7 +60,7 @@ watch_updates watch_updates_of(
     if (!fixed.empty() && of.projector().item != fixed) {
         json room = json::parse(updates.room);
         room.erase("item");
-        room.update({{"voted", 0}, {"here", room["connected"]}});
+        room["voted"] = 0;
         updates.room = room.dump();
     }
     if (const auto it = watched_item(of, fixed))

@@ -71,7 +71,6 @@ public:
     entry_number opened() const { return round_->opened; }
     bool is_revealed() const { return round_->revealed; }
     std::uint64_t voters() const { return state_->could_vote(*item_, *round_).all; }
-    turnout_basis basis() const { return turnout_of(*state_, *item_, *round_).basis; }
     round_attendance attendance() const { return attendance_in(*state_, *item_, *round_); }
     std::optional<closing_advice> closing() const;  // for the staff, until the round closes
     std::vector<notice> notices() const;

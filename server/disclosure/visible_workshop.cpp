@@ -40,18 +40,9 @@ std::uint64_t count_of_group(const std::map<std::string, std::uint64_t, std::les
     return found == counts.end() ? 0 : found->second;
 }
 
-// Someone who voted and then moved to another phone has both a ballot and an idle connection, but only one card.
-std::optional<workshop_attendance> card_limit(const workshop& state, const item_state* vote) {
-    if (vote == nullptr || is_by_tables(vote->plan) || !state.has_cards() || state.cards().totals().reissued == 0)
-        return std::nullopt;
-    return attendance_of(state);
-}
-
 // `vote` may be null.
 std::vector<group_turnout> turnout_by_group(const workshop& state, const item_state* vote, const presence& here) {
     std::vector<group_turnout> all;
-    const auto with_paper = vote == nullptr ? std::nullopt : present_with_paper(state, *vote);
-    const auto cards = card_limit(state, vote);
     const people_by_group people = vote == nullptr ? people_by_group{} : attendance_by_group(state, *vote, vote->now());
     for (const stakeholder_group& group : state.plan().groups) {
         group_turnout one{group.id, count_of_group(here.by_group, group.id), state.voters_of(group.id)};
@@ -59,10 +50,6 @@ std::vector<group_turnout> turnout_by_group(const workshop& state, const item_st
             one.voted = 0;
         } else if (vote->plan.ballots != secrecy::secret) {
             one.voted = count_of_group(vote->now().voted, group.id);
-            one.here = *one.voted + count_of_group(here.missing_by_group, group.id);
-            if (cards) one.here = std::max(*one.voted, std::min(*one.here, count_of_group(cards->by_group, group.id)));
-            if (with_paper && (vote->now().paper == paper_mode::only || *one.here > with_paper->of(group.id)))
-                one.here = with_paper->of(group.id);
         }
         if (!people.empty()) one.of = count_of_group(people, group.id);
         all.push_back(one);
@@ -160,21 +147,13 @@ visible_turnout visible_workshop::turnout(const presence& here) const {
     const item_state* vote = state_->find(state_->stage().item);
     if (vote != nullptr && vote->rounds.empty()) vote = nullptr;
     visible_turnout turnout;
-    turnout.connected = turnout.here = here.connected;
+    turnout.connected = here.connected;
     turnout.voters = state_->voters();
     turnout.is_saving = here.saving;
     turnout.is_locked = state_->is_locked();
     if (vote != nullptr) {
         turnout.item = vote->plan.id;
         turnout.voted = vote->now().ballots_told();
-        // Someone who left without voting is not waited for. Working groups neither come nor go.
-        turnout.here = is_by_tables(vote->plan) ? vote->plan.options.size() : turnout.voted + here.missing;
-        if (const auto cards = card_limit(*state_, vote))
-            turnout.here = std::max(turnout.voted, std::min(turnout.here, cards->recorded));
-        if (const auto people = present_with_paper(*state_, *vote)) {
-            const std::uint64_t most = people->all + vote->now().hands_raised();
-            turnout.here = vote->now().paper == paper_mode::only ? most : std::min(turnout.here, most);
-        }
     }
     if (is_participant(who_) && vote != nullptr && vote->now().status == item_status::open)
         turnout.open_vote = attendance_in(*state_, *vote, vote->now());

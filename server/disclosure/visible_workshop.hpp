@@ -69,8 +69,7 @@ struct group_turnout {
     std::uint64_t connected = 0;
     std::uint64_t voters = 0;
     std::optional<std::uint64_t> voted{};  // not in a secret vote
-    std::optional<std::uint64_t> here{};
-    std::optional<std::uint64_t> of{};  // its part of the attendance, if that is known
+    std::optional<std::uint64_t> of{};     // its part of the attendance, if that is known
 };
 
 // The people in the room now, apart from any vote.
@@ -88,8 +87,7 @@ struct visible_turnout {
     std::uint64_t connected = 0;
     std::uint64_t voters = 0;
     std::uint64_t voted = 0;
-    std::uint64_t here = 0;  // have voted, or are connected and can
-    std::string_view item;   // "" if no vote is on the projector
+    std::string_view item;  // "" if no vote is on the projector
     bool is_saving = true;
     bool is_locked = false;
     const card_totals* cards = nullptr;     // presenters only

@@ -17,10 +17,8 @@ constexpr int tallies_a_second = 10;  // on the console
 
 // Every client allows a heartbeat to be one second late. Longer intervals have to be announced.
 constexpr auto unannounced_interval = 800ms;
-constexpr std::array<std::chrono::milliseconds, 4> intervals{unannounced_interval, 2s, 4s, 8s};
-
-constexpr auto live_interval_per_phone = 4ms, live_interval_max = 1200ms;
-constexpr auto spread_per_phone = 2ms, spread_max = 600ms;  // less than `unannounced_interval`
+constexpr auto spread_per_phone = 4ms, spread_max = 1200ms;
+constexpr std::array<std::chrono::milliseconds, 5> intervals{unannounced_interval, spread_max, 2s, 4s, 8s};
 
 std::chrono::milliseconds interval_above(std::chrono::milliseconds least) {
     return *std::lower_bound(intervals.begin(), intervals.end() - 1, least);
@@ -28,43 +26,35 @@ std::chrono::milliseconds interval_above(std::chrono::milliseconds least) {
 
 }  // namespace
 
-audience::audience(boost::asio::io_context& core, int phone_tallies_a_second)
-    : live_(std::make_shared<live_tallies>(core)),
-      live_interval_min_(1000 / phone_tallies_a_second),
-      announced_interval_(unannounced_interval) {
+audience::audience(int phone_tallies_a_second)
+    : phone_interval_min_(1000 / phone_tallies_a_second), announced_interval_(unannounced_interval) {
     for (net::fan_out& role : by_role_) role.set_pace(std::chrono::milliseconds(1000 / tallies_a_second));
     // The projector gets every tally at once; the room already limits how often it counts.
     by_role_[static_cast<std::size_t>(core::role::stage)].set_pace(std::chrono::milliseconds(0));
-    for (net::fan_out* voters :
-        {&by_role_[static_cast<std::size_t>(core::role::voter)], &paced_voters_, &on_demand_voters_}) {
-        voters->set_pace(std::chrono::milliseconds(1000 / phone_tallies_a_second));
-        voters->set_interval_limit(unannounced_interval);
-    }
+    voters().set_pace(phone_interval_min_);
+    voters().set_interval_limit(unannounced_interval);
 }
 
-// The phones of a room share one Wi-Fi, so the more there are, the less often each gets a tally, and the more time a
-// heartbeat takes to go round.
+// The phones of a room share one Wi-Fi, so the more there are, the less often each gets a tally. The sends are spread
+// over that time, so that receipts do not queue behind a burst.
 void audience::fit_to_room(std::size_t room_size) {
-    const auto phones = static_cast<std::int64_t>(room_size);
-    live_->set_interval(std::max({live_interval_min_, std::min(phones * live_interval_per_phone, live_interval_max),
-        std::min(on_demand_voters_.wanted_interval(), intervals.back())}));
-    on_demand_voters_.set_spread(std::min(phones * spread_per_phone, spread_max));
+    spread_ = std::min(static_cast<std::int64_t>(room_size) * spread_per_phone, spread_max);
+    voters().set_pace(std::max(phone_interval_min_, spread_));
+    voters().set_spread(spread_);
 }
 
-// Announces more than is needed now, because a longer interval takes effect only after everybody has heard of it.
+// Announces more than the load needs now, because a longer interval takes effect only after everybody has heard of it.
 void audience::announce_pace() {
-    const auto wanted = std::max(paced_voters_.wanted_interval(), on_demand_voters_.wanted_interval());
-    const auto interval = std::clamp(announced_interval_, interval_above(wanted * 2), interval_above(wanted * 4));
+    const auto wanted = voters().wanted_interval();
+    const auto interval = std::clamp(announced_interval_, interval_above(std::max(spread_, wanted * 2)),
+        interval_above(std::max(spread_, wanted * 4)));
     if (interval == std::exchange(announced_interval_, interval)) return;
-    for (net::fan_out* voters : {&paced_voters_, &on_demand_voters_}) {
-        voters->set_interval_limit(interval);  // first, since telling may begin the round that carries the message
-        voters->tell("pace", net::framed(core::pace_frame(interval.count())));
-    }
+    voters().set_interval_limit(interval);  // first, since telling may begin the round that carries the message
+    voters().tell("pace", net::framed(core::pace_frame(interval.count())));
 }
 
 std::chrono::milliseconds audience::tally_interval() const {
-    return std::max({paced_voters_.interval(), by_role_[static_cast<std::size_t>(core::role::voter)].interval(),
-        live_->interval()});
+    return by_role_[static_cast<std::size_t>(core::role::voter)].interval();
 }
 
 std::uint64_t audience::enter(session& who) {
@@ -88,34 +78,16 @@ void audience::leave(std::uint64_t number) {
     const auto at = static_cast<std::uint32_t>(number);
     seats_[at].who = nullptr;
     seats_[at].questions_seen = 0;
-    live_->unfollow(at);
     free_.push_back(at);
 }
 
-void audience::follow(std::uint64_t number, std::string item) {
-    session* const who = find(number);
-    if (who == nullptr) return;
-    const auto at = static_cast<std::uint32_t>(number);
-    if (item.empty())
-        live_->unfollow(at);
+void audience::broadcast(saying& one) {
+    net::fan_out& listeners = listeners_of(one);
+    if (one.topic == net::topic_id::none)
+        listeners.tell(one.text, std::move(one.shared));
     else
-        live_->follow(at, *who, std::move(item));
-}
-
-net::fan_out& audience::listeners_for(const session& who, const saying& welcome) {
-    if (who.is_on_demand()) return on_demand_voters_;
-    return who.is_paced() ? paced_voters_ : listeners_of(welcome);
-}
-
-void audience::tell_voters(const saying& one) {
-    paced_voters_.tell(one.text, one.shared);
-    if (one.live != nullptr) {
-        live_->put(one.live->item, one.text, one.live->text);
-    } else {
-        live_->supersede(one.text);
-        on_demand_voters_.tell(one.text, one.shared);
-    }
-    announce_pace();
+        listeners.tell_followers(one.topic, one.text, std::move(one.shared));
+    if (&listeners == &voters()) announce_pace();
 }
 
 net::fan_out& audience::listeners_of(const saying& one) {
@@ -131,19 +103,16 @@ void audience::hear(std::vector<saying> all, std::size_t room_size) {
         }
         if (one.what == saying::kind::hurry) {
             listeners_of(one).hurry();
-            if (one.to == core::role::voter) paced_voters_.hurry();
-            if (one.to == core::role::voter) on_demand_voters_.hurry();
             continue;
         }
         if (one.what == saying::kind::broadcast) {
-            if (one.feed == 0 && one.to == core::role::voter) tell_voters(one);
-            listeners_of(one).tell(one.text, std::move(one.shared));
+            broadcast(one);
             continue;
         }
         session* const who = find(one.number);
         if (who == nullptr) continue;  // it has left meanwhile
         // The welcome says how things stand, so what is told from now on follows it.
-        if (one.what == saying::kind::welcome) who->listen_to(listeners_for(*who, one));
+        if (one.what == saying::kind::welcome) who->listen_to(listeners_of(one));
         std::uint32_t& questions_seen = seats_[one.number & 0xffffffffu].questions_seen;
         if (one.what == saying::kind::welcome) questions_seen = 0;
         if (one.what == saying::kind::dismiss)
@@ -152,7 +121,8 @@ void audience::hear(std::vector<saying> all, std::size_t room_size) {
             questions_seen = questions_version_;  // its welcome has one at least as new
         else
             who->say(std::string(std::move(one.text)));  // let go at once: the next welcome takes its room
-        if (one.what == saying::kind::welcome && who->is_paced() && announced_interval_ != unannounced_interval)
+        if (one.what == saying::kind::welcome && &listeners_of(one) == &voters() &&
+            announced_interval_ != unannounced_interval)
             who->say(core::pace_frame(announced_interval_.count()));
     }
 }
@@ -177,7 +147,7 @@ void audience::send_questions_to_some(net::frame newest, std::uint64_t elapsed_m
 }
 
 std::size_t audience::behind() const {
-    std::size_t all = paced_voters_.behind() + on_demand_voters_.behind();
+    std::size_t all = 0;
     for (const net::fan_out& role : by_role_) all += role.behind();
     return all;
 }

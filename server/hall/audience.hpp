@@ -3,7 +3,6 @@
 #pragma once
 
 #include "server/core/message.hpp"
-#include "server/hall/live_tallies.hpp"
 #include "server/net/fan_out.hpp"
 
 #include <array>
@@ -16,34 +15,26 @@ namespace sawt::hall {
 
 class session;
 
-struct live_tally {
-    std::string item;
-    std::shared_ptr<const std::string> text;  // without a WebSocket frame
-};
-
 // One thing that a room says to clients on one core.
 struct saying {
     enum class kind : std::uint8_t { welcome, reply, broadcast, dismiss, subscribe, questions, hurry };
     kind what;
-    core::role to = core::role::voter;         // welcome, broadcast, hurry
-    core::language in{};                       // dismiss
-    std::uint32_t feed = 0;                    // welcome, broadcast: of watchers, in place of `to`
-    std::uint64_t number = 0;                  // the session; questions: milliseconds since the last of these
-    std::string text;                          // welcome, reply; dismiss: the reason; broadcast: the subject
-    net::frame shared;                         // broadcast, questions
-    std::shared_ptr<const live_tally> live{};  // broadcast, if it is a live tally for voters
+    core::role to = core::role::voter;          // welcome, broadcast, hurry
+    core::language in{};                        // dismiss
+    std::uint32_t feed = 0;                     // welcome, broadcast: of watchers, in place of `to`
+    std::uint64_t number = 0;                   // the session; questions: milliseconds since the last of these
+    std::string text;                           // welcome, reply; dismiss: the reason; broadcast: the subject
+    net::frame shared;                          // broadcast, questions
+    net::topic_id topic = net::topic_id::none;  // broadcast, if it is only for the followers of an open vote
 };
 
 class audience {
 public:
-    audience(boost::asio::io_context& core, int phone_tallies_a_second);
+    explicit audience(int phone_tallies_a_second);
 
     // The number under which the room knows this session: never used again.
     std::uint64_t enter(session& who);
     void leave(std::uint64_t number);
-
-    // "" for no vote.
-    void follow(std::uint64_t number, std::string item);
 
     // `room_size`: the room's sessions on all cores.
     void hear(std::vector<saying> all, std::size_t room_size);
@@ -64,8 +55,8 @@ private:
     };
 
     net::fan_out& listeners_of(const saying& one);
-    net::fan_out& listeners_for(const session& who, const saying& welcome);
-    void tell_voters(const saying& one);
+    net::fan_out& voters() { return by_role_[static_cast<std::size_t>(core::role::voter)]; }
+    void broadcast(saying& one);
     void fit_to_room(std::size_t room_size);
     void announce_pace();
     session* find(std::uint64_t number) const;
@@ -74,10 +65,8 @@ private:
     std::vector<seat> seats_;
     std::vector<std::uint32_t> free_;
     std::array<net::fan_out, core::role_count> by_role_;
-    net::fan_out paced_voters_;      // those who can be told to expect messages less often; the others are in by_role_
-    net::fan_out on_demand_voters_;  // paced too, and their live tallies come from live_
-    std::shared_ptr<live_tallies> live_;
-    std::chrono::milliseconds live_interval_min_;
+    std::chrono::milliseconds phone_interval_min_;
+    std::chrono::milliseconds spread_{0};  // of a round of the phones
     std::chrono::milliseconds announced_interval_;
     std::map<std::uint32_t, net::fan_out> by_feed_;
     net::frame questions_;  // the newest snapshot, without a WebSocket frame

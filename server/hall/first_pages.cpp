@@ -33,7 +33,6 @@ std::optional<core::visible_item> first_vote(const core::visible_workshop& of) {
 json first_state(const core::visible_workshop& of, const reader_language& in) {
     json view = core::head_view(of);
     if (!find_language(in.tag)) view["lang"] = in.tag;  // the page's messages may be in another
-    view.erase("methods");                              // the page does not use them
     view.erase("branding");                             // hashes do not compress, so pictures come with the welcome
     view["items"] = json::array();
     if (const auto vote = first_vote(of)) {

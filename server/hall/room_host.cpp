@@ -64,7 +64,7 @@ room_host::room_host(std::vector<asio::io_context*> cores, std::size_t home, log
       identity_(std::make_shared<const core::identity>(room_.identities())) {}
 
 audience& room_host::audience_at(std::uint32_t core) {
-    if (!audiences_[core]) audiences_[core] = std::make_unique<audience>(*cores_[core], limits_.phone_tallies_a_second);
+    if (!audiences_[core]) audiences_[core] = std::make_unique<audience>(limits_.phone_tallies_a_second);
     return *audiences_[core];
 }
 
@@ -135,10 +135,6 @@ void room_host::leave(room::member_id who) {
     sessions_.fetch_sub(1, std::memory_order_relaxed);
     audience_at(who.core).leave(who.number);
     hear({who});
-}
-
-void room_host::follow(room::member_id who, std::string item) {
-    audience_at(who.core).follow(who.number, std::move(item));
 }
 
 void room_host::say(room::member_id who, core::message&& says) {
@@ -354,9 +350,9 @@ void room_host::broadcast(core::role to, const std::string& subject, room::frame
 
 void room_host::broadcast_live_tally(const std::string& item, const std::string& subject, room::frame text) {
     const net::frame shared = net::framed(*text);
-    const auto live = std::make_shared<const live_tally>(live_tally{item, std::move(text)});
     for (auto& core : sayings_)
-        core.push_back({.what = saying::kind::broadcast, .text = subject, .shared = shared, .live = live});
+        core.push_back(
+            {.what = saying::kind::broadcast, .text = subject, .shared = shared, .topic = net::topic_named(item)});
 }
 
 void room_host::hurry(core::role to) {

@@ -100,7 +100,6 @@ public:
     // On the session's core. What it says is heard after all that it said before.
     std::uint64_t enter(std::uint32_t core, session& who);
     void leave(room::member_id who);
-    void follow(room::member_id who, std::string item);
     void say(room::member_id who, core::message&& says);
 
     // A cast, a question or an upvote by HTTP; `done` gets the one answer, on the home core.

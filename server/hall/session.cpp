@@ -94,9 +94,7 @@ void session::on_text(std::string_view text) {
                 return socket_.send_away(goodbye_for("full").code, "full");
             }
         }
-        is_on_demand_ = greeting->is_on_demand && greeting->as == core::role::voter;
-        is_paced_ = is_on_demand_ || (greeting->is_paced && greeting->as == core::role::voter);
-        in_->follow({core_, number_}, "");
+        follow("");
         greeting->late = late_;
         greeting->last = last_;
         greeting->number = asked_;
@@ -104,19 +102,17 @@ void session::on_text(std::string_view text) {
         greeted_ = true;
     }
     if (!greeted_) return say_bye("bad-message");
-    if (auto* wish = std::get_if<core::follow>(&says)) {
-        if (is_on_demand_ && hears_ != nullptr) in_->follow({core_, number_}, std::move(wish->item));
-        return;
-    }
-    if (std::holds_alternative<core::rest>(says) && hears_ != nullptr && socket_.is_open()) {
-        in_->follow({core_, number_}, "");
+    if (const auto* wish = std::get_if<core::follow>(&says)) return follow(wish->item);
+    if (std::holds_alternative<core::rest>(says) && hears_ != nullptr && socket_.is_open())
         return std::exchange(hears_, nullptr)->remove(socket_);
-    }
     if (std::holds_alternative<core::hello>(says)) socket_.hold();  // what answers it is large: one at a time
     in_->say({core_, number_}, std::move(says));
 }
 
-void session::note_broadcast() { socket_.load().note_broadcast(); }
+// Only the voters' broadcast has topics, so it changes nothing for other roles.
+void session::follow(std::string_view item) {
+    if (hears_ != nullptr) hears_->follow(socket_, net::topic_named(item));
+}
 
 // A watcher may only say hello and ping. The connections that are reserved on a full server are not for it.
 void session::watch(core::message&& says) {

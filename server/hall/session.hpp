@@ -62,9 +62,6 @@ public:
         all.add(socket_);
         hears_ = &all;
     }
-    void note_broadcast();  // to the load control of its core
-    bool is_paced() const { return is_paced_; }
-    bool is_on_demand() const { return is_on_demand_; }
     void say_bye(std::string_view reason, core::language in);
     void say_bye(std::string_view reason) { say_bye(reason, lang_); }
     void end_if_revoked();  // if it came by a watch link that no longer exists
@@ -75,6 +72,7 @@ private:
     void on_behind() override;
     void on_look(net::moment now) override;
     void on_closed() override;
+    void follow(std::string_view item);
     void watch(core::message&& says);
     bool unseal(core::hello& says) const;
 
@@ -93,8 +91,6 @@ private:
     bool late_ = false;
     bool last_ = false;
     bool uninvited_ = false;
-    bool is_paced_ = false;
-    bool is_on_demand_ = false;
 };
 
 }  // namespace sawt::hall

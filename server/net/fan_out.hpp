@@ -1,11 +1,13 @@
 // Tells many sockets of one core the same thing. A notice is one buffer that all of them share; who cannot take it now
 // skips to the newest later (bulletin.hpp). The sockets stand in a compact ring that is walked in slices, so that a
 // receipt never waits for a whole round. Each slice takes what is newest then: of ten thousand phones the last gets a
-// tally that is as fresh as the first one's was.
+// tally that is as fresh as the first one's was. A socket may also follow one topic, whose newest notice it then gets
+// in the same rounds, and in the same send as its other news.
 #pragma once
 
 #include "server/net/bulletin.hpp"
 #include "server/net/core.hpp"
+#include "server/net/topic_notices.hpp"
 
 #include <chrono>
 #include <cstdint>
@@ -43,8 +45,15 @@ public:
     void add(websocket& who);
     void remove(websocket& who);
 
-    // `text` is framed(); of a subject only the newest counts.
+    // `text` is framed(); of a subject only the newest counts, also for the followers of a topic.
     void tell(std::string_view subject, frame text);
+
+    // Replaces what this listener follows. It gets the topic's newest notice at once, and the next one too unless many
+    // begin to follow together.
+    void follow(websocket& who, topic_id topic);
+
+    // Replaces the topic's notice.
+    void tell_followers(topic_id topic, std::string_view subject, frame text);
 
     // Sends everything that was told so far at full speed.
     void hurry();
@@ -55,14 +64,22 @@ public:
 private:
     friend class websocket;
 
+    // How far a socket has read.
+    struct position {
+        bulletin::mark common;
+        bulletin::mark followed;
+    };
+
     struct place {
         websocket* who;
-        int descriptor;  // -1: not by a plain send, since something waits there, or the socket speaks TLS
-        bulletin::mark seen;
+        topic_id topic;
+        position seen;
+        int descriptor;       // -1: not by a plain send, since something waits there, or the socket speaks TLS
         std::uint32_t round;  // the last that came by
         bool owed = false;    // something waited there when it did: the news follows by itself
     };
 
+    void start_round(bool is_urgent);
     void begin(moment at);
     void begin_in_time(bool has_waited);
     void go_on(socket_loop& on, int yields);
@@ -70,6 +87,9 @@ private:
     moment::duration send_spacing(socket_loop& on) const;
     void walk_later(socket_loop& on, moment::duration after_last);
     bool cancel_pause();
+
+    void send_now(websocket& who);
+    frame news_after(bulletin::mark seen, const topic_notices::notice* followed);
 
     // What it has not seen, and now has. Null where there is nothing, and for who has missed what had to be read, and
     // is told that it is behind.
@@ -80,6 +100,8 @@ private:
 
     std::vector<place> places_;
     bulletin notices_;
+    topic_notices topics_;
+    std::vector<websocket*> new_followers_;  // they get their topic's next notice ahead of the round
     std::size_t cursor_ = 0;
     std::size_t steps_left_ = 0;
     std::size_t waiting_ = 0;  // who has something to be sent that is not with the kernel yet
@@ -87,7 +109,7 @@ private:
     bool walking_ = false;
     bool resting_ = false;  // something is to be told when rest_ ends
     std::uint32_t round_ = 0;
-    bulletin::mark told_ = 0;  // what was newest when the round began: everybody has as much when it ends
+    position told_{};  // what was newest when the round began: everybody has as much when it ends
     std::chrono::milliseconds pace_{0};
     std::chrono::milliseconds spread_{0};
     moment next_round_{};

@@ -30,9 +30,8 @@ void broadcaster::tell_change(const event& what, const applied& did, std::int64_
     if (std::exchange(pictured_, state_.stage().pictured) != state_.stage().pictured) members_.here().shown_ms = now_ms;
     for (const role to : all_roles)
         out_.broadcast(to, "",
-            std::make_shared<const std::string>(
-                core::change_frame(visible_to(to), did, now_ms, members_.here().shown_ms, !members_.has_full_voters(),
-                    to == role::voter ? ballot_keys_.view(did.items) : std::string{})));
+            std::make_shared<const std::string>(core::change_frame(visible_to(to), did, now_ms,
+                members_.here().shown_ms, to == role::voter ? ballot_keys_.view(did.items) : std::string{})));
     // The tallies follow at once: a tally that waits somewhere from before a `hide` must be replaced by one without
     // results.
     for (const std::string& id : did.items)
@@ -145,8 +144,7 @@ void broadcaster::tell_room(std::int64_t now_ms, bool at_once) {
         state_.items(), [](const auto& it) { return !it->rounds.empty() && it->now().status == item_status::open; });
     for (const role to : all_roles) {
         told_room& told = rooms_told_[static_cast<std::size_t>(to)];
-        // All voters share one broadcast, so all get the full messages while one of them needs those.
-        const bool is_phone = to == role::voter && !members_.has_full_voters();
+        const bool is_phone = to == role::voter;
         const std::int64_t next_beat_ms = now_ms + (is_phone && is_calm ? calm_heartbeat_ms : heartbeat_ms);
         const bool is_due = now_ms >= told.beat_ms || told.beat_ms > next_beat_ms;
         std::string text = core::room_frame(visible_to(to), everybody);

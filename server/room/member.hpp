@@ -42,11 +42,11 @@ struct member {
     std::uint32_t waiting = 0;           // messages without an answer yet
     core::role as = core::role::voter;
     core::language lang{};
-    bool on_tablet = false;  // that goes round
-    bool proves = false;     // its key, and is told keys in a way that only it can read
-    bool visiting = false;   // came by HTTP: no socket, one answer
-    bool polls = false;      // has no socket either, but is here, and waits for news
-    bool is_compact = true;  // as in core::hello
+    bool on_tablet = false;   // that goes round
+    bool proves = false;      // its key, and is told keys in a way that only it can read
+    bool visiting = false;    // came by HTTP: no socket, one answer
+    bool polls = false;       // has no socket either, but is here, and waits for news
+    bool is_compact = false;  // as in core::hello
     bool wants_item_deltas = false;
     bool wants_questions = false;
     bool is_remote = false;
@@ -55,8 +55,8 @@ struct member {
 
     disclosure::audience audience() const { return core::audience_of(as, on_tablet); }
 
-    // A compact voter who has named a language is told texts in that one alone.
-    std::string wording() const { return as == core::role::voter && is_compact ? text_language : ""; }
+    // A voter who has named a language is told texts in that one alone.
+    std::string wording() const { return as == core::role::voter ? text_language : ""; }
 };
 
 // The request of a member who polls.

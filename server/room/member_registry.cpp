@@ -240,7 +240,6 @@ void member_registry::tell_walls() {
 
 void member_registry::count_in(member_id id, member& who) {
     if (who.as != role::voter || who.visiting) return;
-    if (!who.is_compact) ++full_voters_;
     if (!cut_off_.empty()) cut_off_.erase(who.participant);
     const item_state* on = watch();
     present& here = connected_[who.participant];
@@ -259,7 +258,6 @@ void member_registry::count_in(member_id id, member& who) {
 
 void member_registry::count_out(member_id id, const member& who) {
     if (who.as != role::voter || who.visiting) return;
-    if (!who.is_compact) --full_voters_;
     const auto found = connected_.find(who.participant);
     if (found == connected_.end()) return;
     std::erase(found->second.sockets, id);

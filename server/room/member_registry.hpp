@@ -23,7 +23,6 @@ public:
     void note_work(member_id who, std::optional<disclosure::work_report> work);
 
     bool empty() const { return members_.empty(); }
-    bool has_full_voters() const { return full_voters_ > 0; }  // voters who did not ask for compact messages
     member* find(member_id id);
     member& at(member_id id) { return members_.at(id); }
     std::unordered_map<member_id, member, key_hash>& all() { return members_; }
@@ -104,7 +103,6 @@ private:
     unsigned closes_while_cut_off_ = 0;
     std::map<member_id, core::screen_size> walls_;
     std::map<member_id, disclosure::work_report> work_;
-    std::size_t full_voters_ = 0;
     core::presence here_;  // participants
     other_nodes others_;
     core::round_id watched_;                                   // the current round of the item on the stage

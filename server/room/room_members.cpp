@@ -193,7 +193,7 @@ core::guest room::voter_as_guest(member& who, const core::wishes& wants) {
     for (const auto& state : state_.items()) {
         const auto it = visible.view_of(*state);
         if (!it) continue;
-        const bool is_present = !who.is_compact || it->is_current();
+        const bool is_present = it->is_current();
         bool is_told = is_present || std::ranges::count(wants.also, it->id()) > 0;
         if (it->is_vote() && (is_told || wants.since)) {
             std::string voter = members_.voter_in(who, state->plan);
@@ -203,7 +203,7 @@ core::guest room::voter_as_guest(member& who, const core::wishes& wants) {
         if (is_told && !is_present)
             guest.also.append(guest.also.empty() ? "" : ",").append(welcomes_.earlier(*it, who.wording()));
     }
-    if (who.is_compact) guest.also_tallies = welcomes_.earlier_tallies(wants.also);
+    guest.also_tallies = welcomes_.earlier_tallies(wants.also);
     if (wants.history) guest.history = welcomes_.history(who.wording());
     return guest;
 }

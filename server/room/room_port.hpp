@@ -37,8 +37,7 @@ public:
     // in order.
     virtual void broadcast(core::role to, const std::string& subject, frame text) = 0;
 
-    // A broadcast to voters that only new ballots in an open vote have caused. Voters who asked for tallies on demand
-    // get it only while they follow that vote.
+    // A broadcast to voters that only new ballots in an open vote have caused. Only those who follow that vote get it.
     virtual void broadcast_live_tally(const std::string& /*item*/, const std::string& subject, frame text) {
         broadcast(core::role::voter, subject, std::move(text));
     }

@@ -18,7 +18,7 @@ const std::string& welcomes::common(role to, const wording& in, bool is_compact,
     using enum core::welcome_scope;
     const disclosure::audience reader = core::audience_of(to);
     const auto for_staff = has_item_deltas ? with_item_deltas : within_budget;
-    const auto scope = !is_compact ? with_past_items : is_staff(reader) ? for_staff : current;
+    const auto scope = is_compact && is_staff(reader) ? for_staff : current;
     std::string& text = common_[{to, in, scope}];
     if (text.empty()) text = core::common_welcome({of_, reader}, results_, text_keys(in), scope);
     return text;

@@ -105,8 +105,8 @@ export async function joinPhones(workshop, count, groups) {
     const batch = Array.from({ length: Math.min(50, count - phones.length) }, (_, i) =>
       join(workshop, {
         role: 'voter',
-        compact: true,
-        on_demand: true,
+        on_demand: true, // with these two, release 0.9.0, the benchmark's reference, treats it as its own page
+        since: 0,
         group: groups[(phones.length + i) % groups.length],
       }),
     );

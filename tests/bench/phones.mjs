@@ -15,7 +15,7 @@ export async function connect(url, hello) {
   const socket = new WebSocket(url, 'sawt.1', { skipUTF8Validation: true, perMessageDeflate: false }),
     waiting = new Map();
   await once(socket, 'open');
-  socket.send(JSON.stringify({ type: 'hello', role: 'voter', compact: true, ...hello }));
+  socket.send(JSON.stringify({ type: 'hello', role: 'voter', ...hello }));
   const [welcome] = await once(socket, 'message');
   if (!welcome.includes('"welcome"')) throw new Error(`${welcome}`);
   socket.on('error', () => {}); // the server is killed at the end

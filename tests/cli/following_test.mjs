@@ -12,7 +12,7 @@ async function workshop(t, plan = agenda()) {
   const running = await server(t, plan),
     desk = await facilitator(t, running);
   async function join(hello) {
-    const phone = await connect(running, { compact: true, lang: 'en', group: groups[0], ...hello });
+    const phone = await connect(running, { lang: 'en', group: groups[0], ...hello });
     atEnd(t, phone.close);
     return phone;
   }

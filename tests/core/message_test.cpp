@@ -60,7 +60,7 @@ TEST_CASE("a cast by HTTP may bring its group") {
     CHECK(std::holds_alternative<bad_message>(read_posted_cast("[]")));
 }
 
-// Plain messages have a reader of their own. A blank before a text makes it anything but plain, and changes nothing
+// Plain ballots have a reader of their own. A blank before a text makes it anything but plain, and changes nothing
 // else.
 TEST_CASE("a message is read as the same whether it is plain or not") {
     const std::vector<std::string> whole{
@@ -70,17 +70,10 @@ TEST_CASE("a message is read as the same whether it is plain or not") {
         R"({"type":"cast","id":"12345678","item":"p","round":1,"ballot":{"words":["قهوة","a\"b\u0041"]}})",
         R"({"type":"cast","id":"12345678","item":"p","round":1,"ballot":{"a":{"a":{"a":{"a":{"a":{"a":{"a":{"a":1}}}}}}}}})",
         R"({"type":"cast","id":"12345678","item":"p","round":1,"ballot":{"a":123456789012345,"b":9007199254740991,"c":1e3,"d":-0,"e":2.0}})",
-        R"({"type":"ping","t":1795507200000})", R"({"type":"ping","t":0})", R"({"type":"ping","t":-1.5})",
-        R"({"type":"ping"})",
-        R"({"type":"hello","role":"voter","token":"t","sealed":"s","group":"g","lang":"fr","also":[],"since":12})",
-        R"({"type":"hello","role":"voter","group":"g","group":"h"})"};
+    };
     const auto told = [](const message& read) -> std::string {
         if (const auto* c = std::get_if<cast>(&read))
             return "cast " + c->id + " " + c->item + " " + std::to_string(c->round) + " " + c->ballot;
-        if (const auto* p = std::get_if<ping>(&read)) return "ping " + p->t;
-        if (const auto* h = std::get_if<hello>(&read))
-            return std::string(to_text(h->as)) + " " + h->token + " " + h->sealed + " " + h->group.value_or("none") +
-                std::to_string(h->wants.since.value_or(7)) + (h->lang == wanted_language("fr") ? " French" : "");
         if (const auto* wrong = std::get_if<bad_message>(&read))
             return "bad " + wrong->id + " " + wrong->problem + (wrong->fatal ? " fatal" : "");
         return "another";
@@ -90,7 +83,7 @@ TEST_CASE("a message is read as the same whether it is plain or not") {
         const std::string plain = told(read_message(text));
         INFO(text);
         REQUIRE(plain == told(read_message(" " + text)));
-        good += plain.starts_with("cast") || plain.starts_with("ping");
+        good += plain.starts_with("cast");
     };
     for (const std::string& text : whole) {
         same(text);

@@ -79,7 +79,7 @@ TEST_CASE("a table is the voter: whoever writes goes on from its newest ballot, 
     const auto tally = [&](core::role who) { return json::parse(w.tally_for(who, "tables")); };
     CHECK(tally(core::role::stage)["result"]["sheets"]["1-1"]["lead"] == "Union");
     CHECK_FALSE(tally(core::role::voter).contains("result"));
-    CHECK(tally(core::role::stage)["voters"] == 3);
+    CHECK(tally(core::role::stage)["attendance"]["of"] == 3);
 }
 
 TEST_CASE("the plan is what the threads of the log lead to") {

@@ -205,7 +205,7 @@ TEST_CASE("raised hands are ballots without voters: the last number counts, unti
     const json tally = w.tally("start", role::facilitator);
     CHECK(tally["result"]["scores"] == json{{"lab", 15}, {"school", 4}});
     CHECK(tally["ballots"] == 19);
-    CHECK(tally["voters"] == 19);
+    CHECK(tally["attendance"]["voted"] == 19);
     CHECK(tally["channels"] == json{{"phone", 2}, {"hands", 16}, {"tablet", 1}});
     CHECK(w.round("start", role::facilitator)["hands"] == json{{"lab", 14}, {"school", 2}});
     CHECK_FALSE(w.round("start", role::stage).contains("hands"));
@@ -215,7 +215,7 @@ TEST_CASE("raised hands are ballots without voters: the last number counts, unti
 
     w.acts(deed::close, "start");
     CHECK(w.raises("lab", 15).refused->why == reason::closed);
-    CHECK(w.tally("start", role::facilitator)["voters"] == 17);
+    CHECK(w.tally("start", role::facilitator)["attendance"]["voted"] == 17);
 }
 
 TEST_CASE("hands are counted where everybody chooses one option, and nowhere else") {

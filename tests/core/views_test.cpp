@@ -173,8 +173,7 @@ TEST_CASE("room counts tell voters how many, and the desk how many of each group
     here.connected = 3;
     here.by_group["tanneries"] = 2;
     const json desk = json::parse(room_frame(w.visible_to(role::facilitator), here));
-    CHECK(desk["groups"][1] ==
-        json{{"id", "tanneries"}, {"connected", 2}, {"voters", 7}, {"voted", 6}, {"here", 6}, {"of", 7}});
+    CHECK(desk["groups"][1] == json{{"id", "tanneries"}, {"connected", 2}, {"voters", 7}, {"voted", 6}, {"of", 7}});
     const json phone = json::parse(room_frame(w.visible_to(role::voter), here));
     CHECK(phone["voted"] == 14);
     CHECK(phone["connected"] == 3);

@@ -16,7 +16,7 @@ test('phones and exports get the changed text, also when it is not in the main l
   const what = markOutdated(poll, { ...poll, title: { ...poll.title, fr: 'Nouvelle question' } }, ['fr', 'en']);
   await desk.act('replace', { item: 'poll', what });
   await desk.act('open', { item: 'poll' });
-  const voter = await connect(server, { lang: 'en', compact: true });
+  const voter = await connect(server, { lang: 'en' });
   await voter.cast('poll', { choice: 'a' });
   await desk.act('close', { item: 'poll' });
 

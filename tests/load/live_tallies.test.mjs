@@ -1,4 +1,4 @@
-// Phones that ask for tallies on demand. The test judges messages, not times.
+// Phones that follow a vote. The test judges messages, not times.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -26,13 +26,14 @@ async function openRoom(t) {
   const server = await Server.start(agenda);
   t.after(() => server.stop());
   const desk = await Facilitator.open(server),
-    older = await connect(server, { compact: true, paced: true }),
-    join = () => connect(server, { compact: true, on_demand: true });
+    witness = await connect(server),
+    join = () => connect(server);
+  witness.send({ type: 'follow', item: 'v' });
   let ballots = 0;
-  /** Ends once a client of an earlier release has the tally. */
+  /** Ends once a follower has the tally. */
   async function castOne() {
     assert.equal((await (await connect(server)).cast('v', { choice: 'a' })).type, 'receipt');
-    await older.waitFor('the tally', counting(++ballots));
+    await witness.waitFor('the tally', counting(++ballots));
   }
   for (const item of ['w', 'v']) await desk.act('open', { item });
   return { server, desk, join, castOne };
@@ -70,7 +71,7 @@ test('following gives no result that was hidden meanwhile, and none to a socket 
   const { server, desk, join, castOne } = await openRoom(t),
     phone = await join();
   await castOne();
-  const stranger = await Connection.open(server, { role: 'voter', on_demand: true, token: 'no token' });
+  const stranger = await Connection.open(server, { role: 'voter', token: 'no token' });
   stranger.send({ type: 'follow', item: 'v' });
   await stranger.closed;
   assert.deepEqual(liveTallies(stranger), []);
@@ -89,11 +90,31 @@ test('a hello ends the following, and a malformed item is refused', async (t) =>
   const { join, castOne } = await openRoom(t),
     phone = await join();
   phone.send({ type: 'follow', item: 'v' });
-  phone.send({ type: 'hello', role: 'voter', compact: true, on_demand: true });
+  phone.send({ type: 'hello', role: 'voter' });
   await phone.next(({ type }) => type === 'welcome');
   await castOne();
   await castOne();
   phone.send({ type: 'follow', item: 'not an id' });
   assert.equal((await phone.next(({ type }) => type === 'refused')).reason, 'bad-message');
   assert.deepEqual(liveTallies(phone), []);
+});
+
+test('every phone of a large room is told the interval, and gets the newest tally of a steady stream', async (t) => {
+  const { server, join } = await openRoom(t),
+    phones = [];
+  while (phones.length < 260) phones.push(...(await Promise.all(Array.from({ length: 20 }, join))));
+  for (const phone of phones) {
+    phone.send({ type: 'follow', item: 'v' });
+    assert.equal((await phone.cast('v', { choice: 'b' })).type, 'receipt');
+  }
+  for (const phone of phones) {
+    await phone.waitFor('the newest tally', counting(phones.length));
+    const counts = liveTallies(phone).map(({ ballots }) => ballots);
+    assert.ok(
+      counts.every((count, at) => at === 0 || count > counts[at - 1]),
+      `${counts}`,
+    );
+  }
+  for (const phone of [...phones, await connect(server)])
+    await phone.waitFor('the interval', ({ type, interval_ms }) => type === 'pace' && interval_ms >= 1200);
 });

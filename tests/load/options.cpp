@@ -85,7 +85,6 @@ options read_options(int argc, char** argv) {
         {"--joins-per-s", "R", &asked.joins_per_s, 100000,
             "phones arrive at that rate and say hello at once (0: all connect first)"},
         {"--one-address", "", &asked.one_address, 0, "all come from 127.0.0.1, not each from an address of its own"},
-        {"--unpaced", "", &asked.unpaced, 0, "phones expect a heartbeat every two seconds, as pages before 0.5.0 do"},
         {"--seconds", "S", &asked.seconds, 600, "how long is measured (5)"},
         {"--tallies-per-s", "R", &asked.tallies_per_s, 1000,
             "few voters change their ballots at that pace; a relay's publisher sends"},

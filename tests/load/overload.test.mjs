@@ -32,9 +32,9 @@ function starve(child) {
 }
 
 /** Says hello until it is welcomed. */
-const admitted = (server, hello) =>
+const admitted = (server) =>
   until('the phone is let in', async () => {
-    const phone = await Connection.open(server, { role: 'voter', compact: true, ...hello });
+    const phone = await Connection.open(server, { role: 'voter' });
     return (await phone.next()).type === 'welcome' && phone;
   });
 
@@ -45,25 +45,26 @@ test('an overloaded server slows tallies down, tells newcomers to wait, takes ev
     await feed();
     await server.stop();
   });
-  const interval = async () =>
-    Number((await server.get('/metrics', server.ready.admin_key)).match(/^sawt_tally_interval_seconds (\S+)/m)[1]);
+  const metric = async (name) =>
+      Number((await server.get('/metrics', server.ready.admin_key)).match(new RegExp(`^${name} (\\S+)`, 'm'))[1]),
+    interval = () => metric('sawt_tally_interval_seconds');
   const desk = await Facilitator.open(server),
-    phone = await admitted(server, { paced: true }),
-    older = await admitted(server, {});
+    phone = await admitted(server),
+    other = await admitted(server);
   await desk.act('open', { item: 'v' });
-  assert.equal(await interval(), 0.333);
+  assert.deepEqual([await interval(), await metric('sawt_event_loop_lag_seconds')], [0.333, 0]);
   const url = `ws://127.0.0.1:${server.port}/ws/${server.code}`,
-    crowd = await connectMany(url, Array(1990).fill({ paced: true }));
-  while (crowd.length < PHONES) crowd.push(await admitted(server, { paced: true }));
+    crowd = await connectMany(url, Array(1990).fill({}));
+  while (crowd.length < PHONES) crowd.push(await admitted(server));
 
   feed = starve(server.child);
   await phone.waitFor(
     'a longer interval is announced',
     ({ type, interval_ms }) => type === 'pace' && interval_ms >= 4000,
   );
-  await until('the metric shows it', async () => (await interval()) > 1);
+  await until('the metric shows it', async () => (await interval()) > 1.2);
 
-  const late = await admitted(server, { paced: true });
+  const late = await admitted(server);
   assert.ok((await late.next(({ type }) => type === 'pace')).interval_ms >= 4000, 'a newcomer is told the interval');
 
   const rush = await Promise.all(Array.from({ length: 300 }, () => Connection.open(server)));
@@ -76,19 +77,15 @@ test('an overloaded server slows tallies down, tells newcomers to wait, takes ev
 
   const ballot = { type: 'cast', item: 'v', round: 1, ballot: { choice: 'a' } };
   await Promise.all(crowd.map((one) => one.request(ballot)));
-  assert.equal((await older.cast('v', { choice: 'b' })).type, 'receipt');
+  assert.equal((await other.cast('v', { choice: 'b' })).type, 'receipt');
   await desk.act('close', { item: 'v' });
-  for (const one of [phone, older]) {
+  for (const one of [phone, other]) {
     await one.next(({ type, do: command }) => type === 'change' && command === 'close');
     await one.waitFor(
       'the final result',
       ({ type, result }) => type === 'tally' && result?.turnout.ballots === PHONES + 1,
     );
   }
-  assert.ok(
-    !older.messages.some(({ type }) => type === 'pace'),
-    'an older client gets no message that it does not know',
-  );
 
   await feed();
   for (const one of crowd) one.close();

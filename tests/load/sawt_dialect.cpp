@@ -53,15 +53,15 @@ public:
         : path_("/ws/" + asked.vote.code),
           ballots_(asked.vote.ballots),
           groups_(asked.vote.groups),
-          is_paced_(!asked.unpaced) {}
+          follow_(R"({"type":"follow","item":")" + asked.vote.item + "\"}") {}
 
     bool has_publisher() const override { return false; }
     std::string path(bool) const override { return path_; }
     std::string headers(bool) const override { return "Sec-WebSocket-Protocol: sawt.1\r\n"; }
 
     std::vector<std::string> greeting(const speaker& who) const override {
-        std::string hello = R"({"type":"hello","role":"voter","lang":"en","compact":true)";
-        if (is_paced_) hello.append(R"(,"paced":true)");
+        // `on_demand` makes release 0.9.0, the benchmark's reference, treat it as its own page.
+        std::string hello = R"({"type":"hello","role":"voter","lang":"en","on_demand":true,"also":[],"since":0)";
         if (!groups_.empty()) hello.append(R"(,"group":")").append(groups_[who.phone % groups_.size()]).append("\"");
         if (!who.token.empty()) hello.append(R"(,"token":")").append(who.token).append("\"");
         return {hello + "}"};
@@ -99,6 +99,7 @@ public:
         } else if (type == "welcome") {
             what.what = kind::welcome;
             what.id = text_after(message, R"("token":")");
+            what.answer = follow_;
             what.stamp = number_after(from_outer(message, R"("entry":)"), R"("entry":)");
         }
         return what;
@@ -114,7 +115,7 @@ private:
     std::string path_;
     std::vector<std::string> ballots_;  // what follows the id, to the end of the message
     std::vector<std::string> groups_;
-    bool is_paced_;
+    std::string follow_;
 };
 
 }  // namespace

@@ -87,7 +87,6 @@ export class Voter {
     const { lang } = this.#options;
     this.#send({
       type: 'hello',
-      compact: true,
       role: 'voter',
       lang,
       ...(this.#token && { token: this.#token }),
@@ -157,7 +156,7 @@ export class Voter {
         return this.#welcome(message);
       case 'change':
         for (const item of message.items) this.#see(item);
-        return;
+        return this.#follow();
       case 'receipt':
         return this.#receipt(message);
       case 'refused':
@@ -190,6 +189,7 @@ export class Voter {
     for (const item of workshop.items) this.#see(item);
     // Whatever had no answer goes again under its old id: the server knows whether it has it.
     for (const [key, vote] of this.#rounds) if (vote.id && !vote.receipt) this.#cast(key);
+    this.#follow(); // a hello ends it
   }
 
   #see(item) {
@@ -216,7 +216,16 @@ export class Voter {
     }
     this.#rounds.set(key, { ballot, mood, id: randomBytes(12).toString('hex'), sentAt: Date.now(), clean: true });
     this.#cast(key);
+    this.#follow();
     if (mood === 0 && this.#is('drops', itemId)) this.#drop(key);
+  }
+
+  /** A phone shows the live result of an open vote once it has voted. */
+  #follow() {
+    const shown = [...this.#items.values()].findLast(
+      ({ id, round, status, revealed }) => status === 'open' && revealed && this.#rounds.get(`${id}/${round}`)?.id,
+    );
+    if (shown) this.#send({ type: 'follow', item: shown.id });
   }
 
   #cast(key) {

@@ -15,6 +15,10 @@ struct listener {
         : client(port, receive_buffer), ws(client, way) {
         REQUIRE(ws.open());
     }
+    void follow(const std::string& topic) {
+        ws.send("follow " + topic);
+        REQUIRE(ws.next()->payload == "following");
+    }
     raw_client client;
     ws_client ws;
 };
@@ -266,4 +270,92 @@ TEST_CASE("under load a round is spread out, but only as far as everybody has be
     all_read("change");
     talking.send("tally:last");
     all_read("last");
+}
+
+TEST_CASE("followers get the newest notice of their own topic after the common ones, and others get none") {
+    net::http_limits limits;
+    limits.io_uring = GENERATE(true, false);
+    running_server running(limits);
+    std::vector<std::unique_ptr<listener>> all(600);  // more than two slices
+    for (auto& one : all) one = std::make_unique<listener>(running.port());
+    const std::size_t topics = GENERATE(2, 40);  // also more than one slice has different messages for
+    const auto topic_of = [&](std::size_t at) { return "topic " + std::to_string(at / 2 % topics); };
+    for (std::size_t at = 1; at < all.size(); at += 2) all[at]->follow(topic_of(at));
+
+    ws_client& talking = all.front()->ws;
+    talking.send("one round an hour");
+    for (const std::string version : {"first", "second", "third"})
+        for (std::size_t at = 0; at < 2 * topics; at += 2) talking.send(topic_of(at) + ">" + version + topic_of(at));
+    talking.send(":change");
+    for (std::size_t at = 0; at < all.size(); ++at) {
+        const bool follows = at % 2 == 1;
+        std::string heard = all[at]->ws.next()->payload;
+        while (follows && heard != "change") {
+            REQUIRE(heard.ends_with(topic_of(at)));
+            if (heard.starts_with("third")) break;
+            heard = all[at]->ws.next()->payload;
+        }
+        const std::string last = "third" + topic_of(at);
+        if (follows) REQUIRE(all[at]->ws.next()->payload == (heard == last ? "change" : last));
+        if (!follows) REQUIRE(heard == "change");
+    }
+    talking.send(":end");
+    for (const auto& one : all) REQUIRE(one->ws.next()->payload == "end");
+}
+
+TEST_CASE("a new follower gets the current notice and the next one at once, and later ones in the rounds") {
+    running_server running;
+    listener talking(running.port()), phone(running.port());
+    REQUIRE(running.site().wait_until([](const auto& h) { return h.opened == 2; }));
+    const auto say = [&](const std::string& words) {
+        talking.ws.send(words);
+        talking.ws.send("answer me");
+        REQUIRE(talking.ws.next()->payload == "answer");
+    };
+    say("one round an hour");
+    say("vote>current");
+    phone.ws.send("follow vote");
+    CHECK(phone.ws.next()->payload == "current");
+    CHECK(phone.ws.next()->payload == "following");
+    say("vote>with its own ballot");
+    CHECK(phone.ws.next()->payload == "with its own ballot");
+    say("vote>skipped");
+    say("vote>newest");
+    talking.ws.send(":change");
+    CHECK(phone.ws.next()->payload == "change");
+    CHECK(phone.ws.next()->payload == "newest");
+}
+
+TEST_CASE("a common notice removes the topic's notice of its subject, also while nobody listens") {
+    running_server running;
+    const bool is_empty = GENERATE(false, true);
+    if (is_empty) {  // this one is in the ring only after it has told a common notice
+        listener late(running.port(), 0, "/ws/late");
+        for (const char* words : {"vote>result", "vote:hidden", "answer me"}) late.ws.send(words);
+        REQUIRE(late.ws.next()->payload == "answer");
+    }
+    listener phone(running.port());
+    if (!is_empty) {
+        for (const char* words : {"vote>result", "vote:hidden"}) phone.ws.send(words);
+        REQUIRE(phone.ws.next()->payload == "hidden");
+    }
+    phone.follow("vote");
+    phone.ws.send(":end");
+    CHECK(phone.ws.next()->payload == "end");
+}
+
+TEST_CASE("a follower who does not read skips to the newest notice of its topic") {
+    running_server running;
+    listener talking(running.port()), slow(running.port(), 4096);
+    talking.follow("vote");
+    slow.follow("vote");
+    const std::string filling(8000, '.');
+    const int many = 400;
+    for (int i = 0; i < many; ++i) {
+        talking.ws.send("vote>" + std::to_string(i) + filling);
+        REQUIRE(talking.ws.next_but_pings()->payload == std::to_string(i) + filling);
+    }
+    int tallies = 0;
+    while (std::stoi(slow.ws.next_but_pings().value().payload) != many - 1) ++tallies;
+    CHECK(tallies < many / 2);
 }

@@ -13,7 +13,7 @@ using namespace sawt::net;
 // One socket's other side. "/ws/echo" says everything again; "/ws/flood" talks much; "/ws/polite" says a last word
 // before a close; "/ws/all" tells everybody of its core what one says, by "subject:words", and so does "/ws/late",
 // which is told of nothing before it has spoken itself. "/ws/wordy" has long answers, and "/ws/thoughtful" hears one
-// thing a second.
+// thing a second. "topic>words" tells only those who have said "follow topic".
 struct small_site::guest : conversation {
     guest(small_site& at, websocket& through, std::string path, std::size_t on)
         : site(at), socket(through), way(std::move(path)), core(on) {
@@ -42,6 +42,14 @@ struct small_site::guest : conversation {
         if (words == "interval") return socket.send(std::to_string(site.all_[core].interval().count()));
         if (words == "who is behind") return socket.send(std::to_string(site.all_[core].behind()));
         if (words == "answer me") return socket.send("answer");
+        if (words.starts_with("follow ")) {
+            site.all_[core].follow(socket, topic_named(words.substr(7)));
+            return socket.send("following");
+        }
+        if (const auto arrow = words.find('>'); arrow != std::string_view::npos) {
+            const std::string_view topic = words.substr(0, arrow);
+            return site.all_[core].tell_followers(topic_named(topic), topic, framed(words.substr(arrow + 1)));
+        }
         const auto colon = words.find(':');
         site.all_[core].tell(words.substr(0, colon), framed(words.substr(colon + 1)));
         if (way == "/ws/late") site.all_[core].add(socket);

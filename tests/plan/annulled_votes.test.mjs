@@ -138,7 +138,7 @@ for (const [name, more, change, draft, has_added] of [
 ])
   test(`after ${name} is put again, the phone has ${draft ? 'its earlier points' : 'an empty ballot'}`, async (t) => {
     const day = await openWorkshop(t, [priorities('old', ['lab', 'school'], more)], []),
-      phone = await openPage(t, day, { role: 'voter', compact: true }),
+      phone = await openPage(t, day, { role: 'voter' }),
       what = priorities('new', ['lab', 'school', 'water'], { ...more, ...change });
     await day.act('open', { item: 'old' });
     await phone.request({ type: 'cast', item: 'old', round: 1, ballot: { points: { school: 2 } } });

@@ -31,7 +31,7 @@ async function hold(t, agenda) {
 }
 
 async function welcomeOf(hello) {
-  const voter = await Connection.open(running, { role: 'voter', compact: true, ...hello });
+  const voter = await Connection.open(running, { role: 'voter', ...hello });
   return { voter, welcome: await voter.next(({ type }) => type === 'welcome') };
 }
 

@@ -174,10 +174,10 @@ test('someone who votes and then moves to another phone is present once', async 
   await day.desk.act('open', { item: 'm' });
   await first.request({ type: 'cast', item: 'm', round: 1, ballot: { choice: 'a' } });
   await day.desk.act('reissue', { card: 1 });
-  assert.equal((await welcomeOf(day)).room.here, 2);
+  assert.equal((await welcomeOf(day)).room.attendance.of, 2);
   await claim(1);
-  const { voted, here, groups } = (await welcomeOf(day)).room;
-  assert.deepEqual([voted, here, groups[0].here], [1, 2, 2]);
+  const { voted, attendance, groups } = (await welcomeOf(day)).room;
+  assert.deepEqual([voted, attendance.of, groups[0].of], [1, 2, 2]);
 });
 
 for (const [name, annulled, official, differs] of [

@@ -94,7 +94,7 @@ for (const seed of SEEDS)
     for (const [item, [ballots, voters]] of Object.entries(turnouts)) {
       const [round] = results.items.find(({ id }) => id === item).rounds,
         tally = comparison.tallies.find((one) => one.item === item);
-      for (const source of [round, tally]) assert.deepEqual([source.ballots, source.voters], [ballots, voters], item);
+      assert.deepEqual([round.ballots, round.voters, tally.ballots], [ballots, voters, ballots], item);
       // Once the tablet is in use, nobody knows how many could vote until someone counts heads.
       const has_total = item === 'chair',
         patterns = [...turnoutBy(round.check), ...(has_total ? [] : ballotsBy(round.check))];

@@ -181,7 +181,7 @@ test('papers need cards that are on paper, whose phones are refused; a paper-onl
     await assert.rejects(desk.act('card_mode', { card: 2, mode: 'paper' }), /between rounds/);
     assert.equal((await phones[0].cast(item, A)).reason, 'on-paper');
     const room = await desk.connection.next((message) => message.type === 'room' && message.item === item);
-    assert.equal(room.here, 1, 'only the other phone is awaited');
+    assert.equal(room.attendance.of, 3, 'two cards on paper, and the other phone');
     await isRefused(pileOf(item, [A, A, A]));
     await isRefused(pileOf(item, [A, A], () => 'north'));
     await desk.act('pile', pileOf(item, [A, A], groupOf));

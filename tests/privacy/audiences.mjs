@@ -54,7 +54,7 @@ export class Audience {
   /** @type {Map<World, {listener: any, asker: any}>} */
   #lines = new Map();
 
-  /** @param {string} name @param {boolean} is_compact whether its sockets ask for compact messages */
+  /** @param {string} name @param {boolean} is_compact whether staff ask for a compact welcome */
   constructor(name, is_compact) {
     Object.assign(this, { name, is_compact });
   }

@@ -162,11 +162,11 @@ export class WorkshopDay {
   }
 
   async #join(world, person) {
-    const hello = { role: 'voter', compact: true, token: tokenOf(`person ${person}`) };
+    const hello = { role: 'voter', token: tokenOf(`person ${person}`) };
     if (this.has_cards) hello.card = world.cards[person].code;
     else hello.name = this.#text('names', world, `person ${person}`);
     if (this.#varies('card on the tablet')) {
-      world.tablet ??= await world.connect({ role: 'voter', compact: true, key: world.keys.tablet });
+      world.tablet ??= await world.connect({ role: 'voter', key: world.keys.tablet });
       await world.ask(world.tablet, { type: 'hello', ...hello, key: world.keys.tablet });
     } else {
       await world.connect(hello);
@@ -275,7 +275,6 @@ export class WorkshopDay {
           role: 'voter',
           key: world.keys.tablet,
           card: world.cards[person].code,
-          compact: true,
           ...more,
         });
       await ask("a card's own state on the tablet", async (world) => {

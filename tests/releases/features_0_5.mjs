@@ -36,7 +36,7 @@ export async function runMeeting(ready) {
     links = { manager: await keyOf('manager'), viewer: await keyOf('viewer') },
     workshop = await create(using(ready, links.manager), agenda),
     desk = await facilitate(workshop),
-    voters = await Promise.all([0, 1, 2, 3].map(() => join(workshop, { lang: 'tr', paced: true })));
+    voters = await Promise.all([0, 1, 2, 3].map(() => join(workshop, { lang: 'tr' })));
   async function hold(item, ballots) {
     await desk.act('open', item);
     for (const [at, ballot] of ballots.entries()) {

@@ -90,7 +90,7 @@ async function writePlan(workshop, desk) {
 async function runStrategyDay(ready) {
   const workshop = await create(ready, dayAgenda),
     desk = await facilitate(workshop),
-    voters = await Promise.all([0, 1, 2, 3, 4].map(() => join(workshop, { on_demand: true })));
+    voters = await Promise.all([0, 1, 2, 3, 4].map(() => join(workshop)));
   async function hold(item, ballots, beforeClose) {
     await desk.act('open', item);
     for (const [at, ballot] of ballots.entries()) {
@@ -191,7 +191,6 @@ async function assemblyContent(workshop) {
   const { items } = (await facilitate(workshop)).welcome.workshop;
   return {
     rounds: closedRounds(await (await call(workshop, 'results')).text()),
-    basis: items[0].rounds[0].basis,
     notices: noticesOf(items),
   };
 }
@@ -210,5 +209,6 @@ export async function recordStrategy(ready) {
 }
 
 export async function assertStrategy(ready, recorded) {
-  assert.deepEqual(await contentOf(ready, recorded), recorded.content);
+  const { rounds, notices } = recorded.content.assembly; // recordings up to 0.9.0 also have the retired `basis`
+  assert.deepEqual(await contentOf(ready, recorded), { ...recorded.content, assembly: { rounds, notices } });
 }

@@ -16,12 +16,11 @@ TEST_CASE("who went home is not missing, and who voted and went home has voted")
     b.pass(1100);
     const json room = b.last(stays, "room");
     CHECK(room["voted"] == 1);
-    CHECK(room["here"] == 3);
     CHECK(room["voters"] == 4);
 
     const member_id desk = b.facilitator();
     b.pass(1100);
-    CHECK(b.last(desk, "room")["groups"][1]["here"] == 2);
+    CHECK(b.last(desk, "room")["attendance"]["not_connected"] == 1);
     b.casts(stays, "ballot-2", R"({"points":{"a":3}})");
     b.casts(late, "ballot-3", R"({"points":{"b":1}})");
     b.flush();
@@ -65,12 +64,12 @@ TEST_CASE("a second tab, a phone that comes back and another stakeholder group a
     b.says(phone, R"({"type":"hello","role":"voter","group":"designers"})");
     b.flush();
     b.pass(1100);
-    CHECK(b.last(phone, "room")["here"] == 1);
+    CHECK(b.last(phone, "room")["connected"] == 1);
     b.hall.leave(phone);
     b.hall.leave(tab);
     const member_id again = b.joins(R"({"type":"hello","role":"voter","token":")" + token + "\"}");
     b.pass(1100);
-    CHECK(b.last(again, "room")["here"] == 1);
+    CHECK(b.last(again, "room")["voters"] == 1);
     CHECK(b.last(again, "room")["connected"] == 1);
 }
 
@@ -88,13 +87,12 @@ TEST_CASE("who is here stays in their group when the workshop gets others") {
     const json groups = b.last(desk, "room")["groups"];
     CHECK(groups[0]["connected"] == 0);
     CHECK(groups[1]["connected"] == 1);
-    CHECK(groups[1]["here"] == 1);
+    CHECK_FALSE(b.last(desk, "room")["attendance"].contains("not_connected"));
     CHECK(groups[2]["voted"] == 1);
     b.casts(phone, "ballot-2", R"({"points":{"b":1}})");
     b.flush();
     CHECK(b.hall.state().find("priorities")->now().voted.at("tanneries") == 1);
     b.pass(1100);
-    CHECK(b.last(phone, "room")["here"] == 2);
     CHECK(b.last(phone, "room")["voted"] == 2);
 }
 
@@ -111,7 +109,7 @@ TEST_CASE("a new round and another item on the stage ask everybody who is here a
     b.flush();
     b.pass(1100);
     CHECK(b.last(other, "room")["voted"] == 0);
-    CHECK(b.last(other, "room")["here"] == 2);
+    CHECK_FALSE(b.last(desk, "room")["attendance"].contains("not_connected"));
 }
 
 TEST_CASE("right after a start nobody can tell who is in the hall, so all who had joined could vote") {

@@ -42,7 +42,7 @@ inline std::string phone_secret(int number) {
 }
 
 inline member_id phone(bench& on, int number, json more = json::object()) {
-    more.update({{"type", "hello"}, {"role", "voter"}, {"token", phone_secret(number)}, {"compact", true}});
+    more.update({{"type", "hello"}, {"role", "voter"}, {"token", phone_secret(number)}});
     const member_id id = on.joins(more.dump());
     on.flush();
     return id;

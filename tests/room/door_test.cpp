@@ -60,7 +60,7 @@ TEST_CASE("behind a locked door nobody new is counted, and those who were there 
     b.flush();
     CHECK(b.hall.state().voters() == 1);
     b.pass(1200);
-    CHECK(b.last(desk, "room")["here"] == 1);  // nobody waits for those who only look on
+    CHECK(b.last(desk, "room")["attendance"]["of"] == 1);  // nobody waits for those who only look on
 
     b.hall.leave(early);
     const member_id back = b.joins(greeting(token));

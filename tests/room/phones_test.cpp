@@ -37,8 +37,7 @@ struct day_bench : bench {
         flush();
     }
     static std::string hello_with(json more) {
-        more.update(
-            {{"type", "hello"}, {"role", "voter"}, {"lang", "ar"}, {"compact", true}, {"token", std::string(32, 'a')}});
+        more.update({{"type", "hello"}, {"role", "voter"}, {"lang", "ar"}, {"token", std::string(32, 'a')}});
         return more.dump();
     }
     member_id polls(const json& welcome = {}) {
@@ -99,14 +98,13 @@ TEST_CASE("a token that came sealed is not told in the open after a second hello
 
 TEST_CASE("phones get a sign of life every two seconds in a vote, else every six, and a tally when it has moved") {
     day_bench b;
-    const auto compact_voter = [&] { return b.joins(R"({"type":"hello","role":"voter","compact":true})"); };
-    b.hall.leave(b.voter());  // a client that needed every `room` message, and has gone
+    const auto new_voter = [&] { return b.joins(R"({"type":"hello","role":"voter"})"); };
     std::vector<member_id> all;
-    for (int i = 0; i < 100; ++i) all.push_back(compact_voter());
+    for (int i = 0; i < 100; ++i) all.push_back(new_voter());
     b.flush();
     const auto signs = [&] { return b.got(all[0], "beat").size() + b.got(all[0], "room").size(); };
     for (int second = 0; second < 60; ++second) {  // somebody comes all the time
-        compact_voter();
+        new_voter();
         b.flush();
         b.pass(1000);
     }
@@ -190,7 +188,7 @@ TEST_CASE("a voter is counted in the group of the newest hello, though an older 
             {1, ++b.made}, std::get<core::posted_hello>(core::read_posted_hello(day_bench::hello_with(more))), b.now);
     const json told = b.last(b.facilitator(), "welcome")["room"];
     CHECK(told["groups"][1]["connected"] == 1);
-    CHECK(told["here"] == 1);
+    CHECK(told["connected"] == 1);
 }
 
 TEST_CASE("who fills in a plain form is waited for") {
@@ -201,7 +199,8 @@ TEST_CASE("who fills in a plain form is waited for") {
     b.hall.poll({1, 99}, says, b.now);
     b.flush();
     b.pass(60'000);
-    CHECK(b.last(b.desk, "room")["here"] == 1);
+    CHECK(b.last(b.desk, "room")["voters"] == 1);
+    CHECK_FALSE(b.last(b.desk, "room")["attendance"].contains("not_connected"));
 }
 
 // One connection made 60,000 of them behind a locked door, and all came in when it was unlocked.

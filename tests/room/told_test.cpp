@@ -31,7 +31,7 @@ TEST_CASE("a desk that comes is told of all who have joined, and of each voter o
     b.voter();
     b.flush();
     const json welcome = b.last(b.facilitator(), "welcome");
-    CHECK(welcome["tallies"][0]["voters"] == 2);
+    CHECK(welcome["tallies"][0]["attendance"]["of"] == 2);
     CHECK(welcome["room"]["groups"][1]["voted"] == 1);
 }
 

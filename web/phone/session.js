@@ -112,7 +112,6 @@ export function openSession(code, storage, page) {
       ...person(),
       table: storage.get('table') || undefined,
       lang: page.lang(),
-      on_demand: true,
       also: asked,
       questions: subscribed || undefined,
       history: wants_history || undefined,

@@ -181,13 +181,12 @@ function compareSheet(item, mine, shown, is_cut, check) {
 const listsOf = (groups = []) => groups.map(({ id, merged }) => merged ?? [id === 'none' ? '' : id]);
 
 /**
- * Results of releases before notices have no `basis`. The order of the notices is not compared.
+ * Results without `attendance` may be of a release before notices. The order of the notices is not compared.
  * @param {ReturnType<typeof describeRound>} mine @param {ShownRound} shown @param {Check} check
  */
 function compareNotices(mine, shown, check) {
   const unmatched = [...(shown.notices ?? [])];
-  if (!shown.is_displayed && shown.basis === undefined && unmatched.length === 0) return;
-  if (mine.status === 'closed') check('basis', mine.basis, shown.basis);
+  if (!shown.is_displayed && !shown.attendance && unmatched.length === 0) return;
   for (const notice of mine.notices) {
     const at = unmatched.findIndex((other) => mismatches(notice, other).length === 0);
     if (at < 0) check('notice', notice, undefined);
@@ -198,8 +197,8 @@ function compareNotices(mine, shown, check) {
 
 /** @param {Item} item @param {Round} round @param {ReturnType<typeof describeRound>} mine @param {ShownRound} shown @param {Check} check */
 function compareRound(item, round, mine, shown, check) {
-  for (const name of /** @type {const} */ (['status', 'ballots', 'check', 'voters']))
-    check(name, mine[name], shown[name]);
+  for (const name of /** @type {const} */ (['status', 'ballots', 'check'])) check(name, mine[name], shown[name]);
+  if (!shown.is_displayed) check('voters', mine.voters, shown.voters); // a tally has only the attendance
   for (const name of /** @type {const} */ (['hands', 'tablet', 'paper']))
     check(name, mine.channels?.[name] ?? 0, shown.channels?.[name] ?? 0);
   for (const name of /** @type {const} */ (['excluded', 'refused'])) check(name, mine[name], shown[name] ?? 0);

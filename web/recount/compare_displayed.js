@@ -88,13 +88,13 @@ const voteDifferences = (item, vote) =>
  * @param {import('./replay.js').Round} round @param {Members} listed in the results route @param {DisplayedVote['rounds'][0]} displayed
  */
 function roundDifferences(round, listed, { record, tally }) {
-  const in_tally = ['voters', 'attendance', 'result', 'sheet', 'groups', 'explained'],
+  const in_tally = ['attendance', 'result', 'sheet', 'groups', 'explained'],
     of_tally = Object.fromEntries([...in_tally, 'round', 'ballots', 'channels'].map((name) => [name, listed[name]]));
   // Once a round is sorted, the page displays the topics of its result instead.
   const stacks = round.is_sorted ? record.stacks : round.topics.map(({ terms }) => terms);
   return [
     ...differencesOf(
-      { ...without(listed, [...in_tally, ...NOT_DISPLAYED.record]), stacks, paper: round.paper === 'only' },
+      { ...without(listed, ['voters', ...in_tally, ...NOT_DISPLAYED.record]), stacks, paper: round.paper === 'only' },
       // The page shows only whether the whole round was on paper.
       { ...without(record, NOT_DISPLAYED.record), paper: record.paper === 'only' },
     ),

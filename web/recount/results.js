@@ -1,7 +1,7 @@
 // The results that a replayed log gives, in the layout of the server's results route.
 
 import { attendanceIn } from './people.js';
-import { attendanceOf, turnoutBasis } from './attendance.js';
+import { attendanceOf } from './attendance.js';
 import { HEAD_TO_HEAD_OPTIONS_MAX } from '../shared/chart_layout.js';
 import { officialRound } from './commands.js';
 import { decisionOf } from './decision.js';
@@ -97,7 +97,6 @@ export function describeRound(book, item, round) {
     refused: round.refused,
     voters: present.all,
     attendance: attendanceIn(book, item, round),
-    basis: turnoutBasis(book.context, item, round),
     notices: noticesOf(book, item, round),
     ...(isHidden(item, round) ? {} : describeResult(book, item, round, present.groups)),
   };

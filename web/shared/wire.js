@@ -306,7 +306,6 @@ export const SOURCES_MAX = 200;
  * @property {number} round
  * @property {number} entry
  * @property {number} ballots
- * @property {number} voters
  * @property {Attendance} [attendance] phones get it once the round is closed
  * @property {Channels} [channels]
  * @property {number[]} [supporters] for the staff: how many people gave each option points, in the order of the ballot

@@ -236,9 +236,4 @@ decimal turnout_percent(const item& vote, std::uint64_t ballots, std::uint64_t v
     return to_percents(share, 1, share.front() == vote.entitled.quorum ? std::nullopt : vote.entitled.quorum).front();
 }
 
-std::string_view to_text(turnout_basis basis) {
-    constexpr std::array<std::string_view, 5> names{"present", "joined", "eligible", "cards", "working-groups"};
-    return names.at(static_cast<std::size_t>(basis));
-}
-
 }  // namespace sawt

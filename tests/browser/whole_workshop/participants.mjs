@@ -18,7 +18,7 @@ export class Participant {
   }
 
   async connect() {
-    const hello = { role: 'voter', compact: true, ...this.hello };
+    const hello = { role: 'voter', ...this.hello };
     this.connection = await Connection.open(this.server, hello, { search: this.search });
     const answer = await this.connection.waitFor('a welcome', ({ type }) => type === 'welcome' || type === 'bye');
     assert.ok(answer.you && !answer.you.needs_card, `a participant was not admitted: ${JSON.stringify(answer.you)}`);

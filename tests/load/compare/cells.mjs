@@ -25,13 +25,10 @@ export const cell = (contender, load, { bytes = 300, serve = {} } = {}) => ({
   load,
 });
 
-// Fewer phones get more tallies a second, and are watched for longer, so that each cell has deliveries enough to tell their cost.
-const paces = { 1000: [10, 15], 5000: [5, 6], 10000: [5, 6], 17000: [2, 8] };
-
-export function fanOut(contender, phones) {
-  const [perSecond, seconds] = paces[phones];
-  return cell(contender, { '--phones': phones, '--tallies-per-s': perSecond, '--seconds': seconds });
-}
+// Sawt sends the phones of a large room a tally every 1.2 seconds, so every server is measured at just under that rate.
+// Fewer phones are watched for longer, so that each cell has enough deliveries to tell their cost.
+export const fanOut = (contender, phones) =>
+  cell(contender, { '--phones': phones, '--tallies-per-s': 0.8, '--seconds': phones < 5000 ? 30 : 15 });
 
 function figuresOf(words) {
   return new Promise((done, fail) => {

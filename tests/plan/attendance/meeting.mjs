@@ -60,7 +60,7 @@ export class Meeting {
 
   async wakePhones() {
     this.phones.forEach((phone) => phone.close());
-    const helloOf = (at) => this.phones[at]?.hello ?? { role: 'voter', compact: true, card: this.codes[at] };
+    const helloOf = (at) => this.phones[at]?.hello ?? { role: 'voter', card: this.codes[at] };
     this.phones = await Promise.all(Array.from({ length: PHONES }, (_, at) => Page.open(this.workshop, helloOf(at))));
   }
 

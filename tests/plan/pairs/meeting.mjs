@@ -7,7 +7,7 @@ import { create, readJson } from '../../support/http.mjs';
 import { Page } from '../../support/page.mjs';
 import { until } from '../../support/until.mjs';
 
-const PHONE = { role: 'voter', compact: true, history: true };
+const PHONE = { role: 'voter', history: true };
 
 /** The facilitator's own phone. It takes part in every slip, and casts no ballot that counts. */
 export const TESTER = 'tester';

@@ -11,7 +11,7 @@ globalThis.document ??= { documentElement: {} }; // the translator sets the page
 export const i18n = createI18n(wordsOf('core+result+sheet+notices+notice_details+pictures+wall+stage+verbs+desk'));
 i18n.setLang('en');
 
-const PHONE = { role: 'voter', compact: true, history: true };
+const PHONE = { role: 'voter', history: true };
 
 /** @param {object} ready of a server @param {object} agenda @param {object[]} steps the messages to send first */
 export async function openSession(ready, agenda, steps) {

@@ -114,6 +114,9 @@ function figuresOf({ form, params = {}, options = [] }, at, rank) {
   return layouts[form?.result ?? ''] ?? {};
 }
 
+/** @param {number} ballots @returns {import('../../shared/wire.js').Attendance} */
+const attendanceOf = (ballots) => ({ voted: ballots, of: ballots + 3, source: 'joined' });
+
 /** @param {Item} item @param {Lang} lang @returns {import('../../shared/wire.js').Tally} */
 function sampleTally(item, lang) {
   const { id, form, params = {} } = item,
@@ -151,8 +154,7 @@ function sampleTally(item, lang) {
     round: 1,
     entry: 0,
     ballots,
-    voters: ballots + 3,
-    attendance: { voted: ballots, of: ballots + 3, source: 'joined' },
+    attendance: attendanceOf(ballots),
     result: /** @type {any} */ (result),
     sheet: { lines: form?.result === 'histogram' ? sampleHistogram(item) : lines },
   };
@@ -182,9 +184,8 @@ function projectedVote(item, workshop, lang, phase) {
   if (phase === 'result') return [{ ...item, status: 'closed', stands: 1 }, withDecision(item, tally)];
   if (display === 'every' || item.method === 'sheets') return [open, tally];
   if (display !== 'batches') return [open, { ...tally, result: undefined, sheet: undefined }];
-  const held = batchSizeOf(workshop, item);
-  const [ballots, voters] = [tally.ballots + held, tally.voters + held];
-  return [open, { ...tally, ballots, voters, attendance: { voted: ballots, of: voters, source: 'joined' } }];
+  const ballots = tally.ballots + batchSizeOf(workshop, item);
+  return [open, { ...tally, ballots, attendance: attendanceOf(ballots) }];
 }
 
 /**
@@ -193,7 +194,7 @@ function projectedVote(item, workshop, lang, phase) {
  */
 export function sampleWelcome({ workshop, stage: { theme, corner }, join }, edited, lang, phase) {
   const [item, tally] = edited.kind === 'vote' ? projectedVote(edited, workshop, lang, phase) : [edited],
-    voters = tally?.voters ?? VOTERS;
+    voters = tally?.attendance?.of ?? VOTERS;
   const list = samples(lang, 'simulated_questions')
     .slice(0, 4)
     .map((text, at) => ({ question: at, text, state: 'approved', votes: VOTES[at] }));

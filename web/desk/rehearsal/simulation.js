@@ -91,9 +91,7 @@ export function createSimulation(code, i18n, getState) {
     const socket = new WebSocket(`${location.origin.replace(/^http/, 'ws')}/ws/${code}${query()}`, SUBPROTOCOL);
     socket.onopen = () => {
       const { token, name, group } = who;
-      socket.send(
-        JSON.stringify({ type: HELLO, role: 'voter', compact: true, token, name, group: group ?? undefined }),
-      );
+      socket.send(JSON.stringify({ type: HELLO, role: 'voter', token, name, group: group ?? undefined }));
       socket.send(JSON.stringify({ type: REST }));
     };
     socket.onclose = () => due.set(work, Date.now() + RETRY_MS);

@@ -1,4 +1,4 @@
-// What protocol 1.2 adds for clients that ask for it, and what it keeps out of the log.
+// What keeps the messages of phones and consoles small during a long day.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -6,22 +6,32 @@ import { test } from 'node:test';
 import { restoreItems } from '../../web/desk/shell/item_deltas.js';
 import { agendaOf, serve, vote } from './client.mjs';
 
-test('a compact voter gets small messages, without depriving an older client', async (t) => {
-  const server = await serve(agendaOf([vote('one'), vote('two')]));
+test('a voter gets only the current items, in its language, and past ones on request', async (t) => {
+  const server = await serve(agendaOf([vote('one'), vote('two', 'approval')]));
   t.after(() => server.end());
-  const [desk, voter] = [await server.facilitator(), await server.voter({ compact: true })];
+  const [desk, voter] = [await server.facilitator(), await server.voter({ lang: 'fr' })];
+  assert.deepEqual(voter.welcome.workshop.ballots, ['choice', 'approval']);
   await desk.act('open', 'one');
-  assert.equal((await voter.cast('one', { choice: 'a', note: 'not for the log' })).type, 'receipt');
+  const { entry } = await voter.cast('one', { choice: 'a', note: 'not for the log' });
   assert.equal((await voter.cast('one', { choice: 'b', note: 'x'.repeat(5000) })).detail, 'unknown-member');
   await desk.act('close', 'one');
   assert.equal((await voter.next((message) => message.do === 'close')).items[0].options, undefined);
   assert.doesNotMatch(await server.get('log.jsonl'), /not for the log/);
-
-  const older = await server.voter();
   await desk.act('open', 'two');
-  await desk.act('close', 'two');
-  assert.equal((await older.next((message) => message.do === 'close')).items[0].options.length, 3);
-  assert.equal((await server.voter({ compact: true })).welcome.workshop.items.length, 1);
+
+  const again = { lang: 'fr', token: voter.welcome.you.token };
+  for (const retired of [{}, { compact: false, paced: false, on_demand: false }]) {
+    const { workshop, mine } = (await server.voter({ ...again, ...retired })).welcome;
+    assert.deepEqual(
+      workshop.items.map(({ id, title }) => [id, title]),
+      [['two', { fr: 'Exemple' }]],
+    );
+    assert.deepEqual(mine, {});
+  }
+  for (const wish of [{ also: ['one'] }, { since: entry - 1 }]) {
+    const past = (await server.voter({ ...again, ...wish })).welcome;
+    assert.deepEqual([past.also[0].id, past.mine.one.entry], ['one', entry]);
+  }
 });
 
 test('a compact console gets the tallies that it needs at once, in a welcome of at most 200 KB', async (t) => {
