@@ -118,10 +118,6 @@ public:
     // together as one, at the end.
     std::vector<group_outcome> count_by_group(std::span<const std::string> all, const group_order& order) const;
 
-    // The same, merging as groups_to_merge does. Prefer a group_order: it merges alike in every vote, so that two
-    // results cannot be subtracted from each other.
-    std::vector<group_outcome> count_by_group(std::span<const std::string> all, std::uint64_t limit) const;
-
     // One for each stakeholder group, without group weights. Valid until the box changes.
     std::vector<const tally*> tallies() const;
 
@@ -152,10 +148,6 @@ private:
 // values are named as in make_rule.
 std::variant<group_weighting, rule_problem> read_weighting(const nlohmann::json* params);
 std::variant<electorate, rule_problem> read_electorate(const nlohmann::json* params);
-
-// For each group's number of ballots, whether it is merged with others: the groups below `limit`, and as many of the
-// next smallest as it takes to have two groups and `limit` ballots. Groups without ballots are never merged.
-std::vector<bool> groups_to_merge(std::span<const std::uint64_t> ballots, std::uint64_t limit);
 
 // A result as JSON, as in PROTOCOL.md (`scores`, `base`, `winners`, `ranking`, `tie`, `turnout`, further keys of the
 // method).

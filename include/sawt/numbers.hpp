@@ -58,11 +58,6 @@ decimal to_percent(const rational& share, const percent_context& context);
 std::vector<decimal> to_percents(
     std::span<const std::optional<rational>> scores, const rational& base, const std::optional<rational>& threshold);
 
-// The category in one language. plural_of (languages.hpp) serves every language.
-plural arabic_plural(const decimal& shown);
-plural english_plural(const decimal& shown);
-plural french_plural(const decimal& shown);
-
 // How a language writes numbers.
 struct number_style {
     std::string_view thousands;

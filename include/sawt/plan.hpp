@@ -447,25 +447,15 @@ bool is_budget(const item& vote);
 // The same as plan_at with the default query.
 strategy_plan plan_of(const workshop& of);
 
-// What the organisers' fields about it begin with.
+// The subject under which the register keeps the organisers' fields about it.
 std::string content_target(const plan_objective& of);
 std::string content_target(const plan_project& of);
-
-// Attaches the fields to the objectives and planned projects. Kept for programs written for 0.6; use plan_at.
-strategy_plan with_content(strategy_plan plan, const plan_fields& fields);
 
 funding_status funding_of(const plan_project& project);
 funding_status funding_of(const strategy_plan& plan);  // of the planned projects together
 
 // The objective's part of the plan's cost, spending, funding and projects. It counts no targets and nothing as overdue.
 plan_totals subtotals_of(const plan_objective& objective);
-
-// These two are kept for programs written for 0.6. They cannot undo later edits; plan_at can.
-// Without readings after this month, and without the status, news and spending that were recorded from `end` on.
-strategy_plan as_of(strategy_plan plan, std::string_view month, utc_seconds end);
-
-// Without the readings, status and news that were recorded for its projects afterwards.
-strategy_plan without_progress(strategy_plan plan);
 
 // Calls `visit` with each objective, and then with each priority that was not adopted.
 template <class Plan, class Visit> void for_each_priority(Plan& plan, Visit visit) {

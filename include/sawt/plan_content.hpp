@@ -1,6 +1,5 @@
-// What the organisers add to the plan that the room decided: background, indicators, dates, funding and risks. The
-// command `plan` sets it field by field, and it changes no count or check code. docs/websocket-protocol.md lists the
-// fields. Pure functions; safe on any thread.
+// What the organisers add to the plan that the room decided: background, indicators, dates, funding and risks. It
+// changes no count or check code. docs/plan-register.md lists the fields. Pure functions; safe on any thread.
 #pragma once
 
 #include <sawt/entry.hpp>
@@ -27,11 +26,11 @@ struct plan_field {
     entry_number entry = 0;  // that set it last
 };
 
+// The fields as `plan` entries in stored logs name them.
 // By key, which is "TARGET:FIELD", as in "objective/priorities/lab:indicator/1/name".
 using plan_fields = std::map<std::string, plan_field, std::less<>>;
 
 std::optional<refusal> check_plan_command(const act& command, const plan_fields& fields);
-void apply_plan_command(const act& command, entry_number entry, plan_fields& fields);
 
 struct funding_source {
     std::string id;
@@ -60,8 +59,5 @@ struct strategy_details {
 
     bool includes(std::string_view chapter, bool by_default = true) const;
 };
-
-plan_details details_of(const plan_fields& fields, std::string_view target);
-strategy_details strategy_details_of(const plan_fields& fields);
 
 }  // namespace sawt

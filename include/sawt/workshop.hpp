@@ -76,7 +76,6 @@ struct round_votes {
     std::vector<std::string> groups;
     group_order order;
     bool closed = false;
-    std::uint64_t group_limit = order.limit;  // a copy for programs written for 0.1; counting uses `order`
 };
 
 round_result count(const round_votes& votes);

@@ -9,10 +9,6 @@ add_test(NAME install COMMAND ${CMAKE_COMMAND}
   -D sanitize=${SAWT_SANITIZE}
   -P ${CMAKE_CURRENT_SOURCE_DIR}/use_installed.cmake)
 
-# Never built here; it gives clang-tidy a compile command.
-add_library(consumer_sources OBJECT EXCLUDE_FROM_ALL consumer/release_0_1.cpp)
-target_link_libraries(consumer_sources PRIVATE sawt::sawt)
-
 # This build takes minutes and uses none of our flags, so a full run does it only once.
 set(build_subproject {0/1})
 if(SAWT_SANITIZE)

@@ -198,3 +198,8 @@ strategy_details read_strategy(const plan_register& all, const register_reader& 
 }
 
 }  // namespace sawt::planning
+
+bool sawt::strategy_details::includes(std::string_view chapter, bool by_default) const {
+    const auto found = chapters.find(chapter);
+    return found == chapters.end() ? by_default : found->second;
+}

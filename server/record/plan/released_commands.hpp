@@ -13,10 +13,6 @@ std::string released_target(const std::string& subject);
 // Call after a field has changed.
 void update_released_fields(plan_register& all, const field_address& changed, entry_number entry);
 
-// A register with the fields whose keys begin with `prefix`. It ignores those that `plan` does not have.
-plan_register register_of(const plan_fields& fields, const std::string& prefix);
-bool is_released_key(std::string_view key);
-
 std::optional<refusal> check_released_plan(const workshop& state, const act& command);
 
 // The commands must have passed their checks. `all` is the register of `state`.

@@ -124,17 +124,6 @@ void update_released_fields(plan_register& all, const field_address& changed, en
         field = {std::move(value), entry};
 }
 
-plan_register register_of(const plan_fields& fields, const std::string& prefix) {
-    plan_register all;
-    const auto source = std::make_shared<const change_source>();
-    for (auto it = fields.lower_bound(prefix); it != fields.end() && it->first.starts_with(prefix); ++it) {
-        if (!is_released_key(it->first)) continue;
-        const field_address address = address_of_key(all, it->first);
-        record_change(all, address, value_of_released(address.field, it->second.value), source);
-    }
-    return all;
-}
-
 std::optional<refusal> check_released_plan(const workshop& state, const act& command) {
     act with_ids = command;
     with_ids.set = set_with_ids(state, command).dump();

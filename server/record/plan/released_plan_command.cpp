@@ -107,8 +107,6 @@ bool has_too_many_rows(const std::string& key, const nlohmann::json& set, const 
 }  // namespace plan_command
 }  // namespace
 
-bool planning::is_released_key(std::string_view key) { return plan_command::rule_for(key) != nullptr; }
-
 std::optional<refusal> check_plan_command(const act& command, const plan_fields& fields) {
     const auto set = nlohmann::json::parse(command.set, nullptr, false);
     if (!set.is_object() || set.empty()) return malformed_command("plan needs set, with at least one field");
@@ -130,13 +128,6 @@ std::optional<refusal> check_plan_command(const act& command, const plan_fields&
             return refuse_command("plan-full", "the plan has no room for more indicators, sources or fields");
     }
     return std::nullopt;
-}
-
-void apply_plan_command(const act& command, entry_number entry, plan_fields& fields) {
-    const auto set = nlohmann::json::parse(command.set);
-    for (const auto& [key, value] : set.items())
-        if (plan_field& field = fields[key]; field.value != value.get_ref<const std::string&>())
-            field = {value.get<std::string>(), entry};
 }
 
 }  // namespace sawt

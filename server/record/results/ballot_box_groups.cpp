@@ -39,19 +39,6 @@ std::vector<group_outcome> ballot_box::count_by_group(
     return made ? count_cut(*made) : std::vector<group_outcome>{};
 }
 
-std::vector<group_outcome> ballot_box::count_by_group(std::span<const std::string> all, std::uint64_t limit) const {
-    group_order unmerged;
-    unmerged.limit = 1;
-    cut made = cut_by_group(all, unmerged).value();
-    std::vector<std::uint64_t> ballots;
-    for (const std::string& group : made.groups) {
-        const auto found = parts_.find(group);
-        ballots.push_back(found == parts_.end() ? 0 : found->second->ballots);
-    }
-    made.merged = groups_to_merge(ballots, limit);
-    return count_cut(made);
-}
-
 std::vector<group_outcome> ballot_box::count_cut(const cut& made) const {
     const auto& [groups, merge] = made;
     std::vector<const part*> parts;
