@@ -19,7 +19,7 @@ namespace sawt {
 struct workshop_made {
     std::string code;
     std::string agenda;
-    std::uint32_t format = 1;  // the log version that the agenda needs (log_format.hpp)
+    std::uint32_t format = 1;  // the log version at its creation (log_format.hpp)
 };
 
 // A voter came in, or chose another stakeholder group. `participant` is a pseudonym that no ballot carries.

@@ -153,8 +153,8 @@ std::variant<std::shared_ptr<room_host>, problem> hall::take_edit(
         return problem{"workshop " + code + " cannot use the edited agenda: " + why->problem};
     const utc_seconds now = whole_minute(now_ms() / 1000);
     std::vector<log::proposal> wanted;
-    if (const std::uint32_t version = log_format_for(edited); version > room.state().log_format())
-        wanted.push_back({code, now, log::keyed(format_declaration(version))});
+    if (room.state().log_format() < log_format_max)
+        wanted.push_back({code, now, log::keyed(format_declaration(log_format_max))});
     wanted.push_back({code, now, log::keyed(edited)});
     const auto placed = log_.append(wanted);
     if (!placed) return problem{log::sentence("the edited agenda cannot be saved", placed.error())};
@@ -199,8 +199,7 @@ std::optional<hall::founding> hall::try_to_found(const nlohmann::json& file, con
     if (!copy.empty()) keys.source = copy;
     const log::workshop_record record{
         free_code(), core::with_metadata(core::to_json_text(keys), metadata), once ? digest : copy};
-    workshop_made first{record.code, canonical(file).value()};
-    first.format = log_format_for(first);
+    const workshop_made first{record.code, canonical(file).value(), log_format_max};
     const auto made = log_.found(record, first, whole_minute(now_ms() / 1000));
     if (!made && made.error() == boost::system::errc::file_exists) return std::nullopt;
     if (!made) return problem{log::sentence("the workshop cannot be saved", made.error())};

@@ -1,6 +1,5 @@
 // The table `blob` of a shared log. The transaction that stores the first blob creates the table and raises the
-// database to format 2. So nodes of an earlier version keep serving during a rolling upgrade, and stop once there is
-// something that their backups would leave out.
+// database to format 2, which releases whose backups would leave out blobs refuse to open.
 #include "server/log/postgres_node.hpp"
 
 namespace sawt::log::postgres {

@@ -1,5 +1,7 @@
 #include "server/room/pending_writes.hpp"
 
+#include <sawt/log_format.hpp>
+
 #include <bit>
 
 namespace sawt::room {
@@ -15,6 +17,15 @@ once_digest flight_key(const keyed_event& of) {
 }  // namespace
 
 flight& pending_writes::propose(std::shared_ptr<const keyed_event> what, std::optional<member_id> by, utc_seconds at) {
+    if (state_.log_format() < log_format_max) {
+        // It takes the event's time, because the real one would show when a secret ballot was cast.
+        auto declaration = log::keyed(format_declaration(log_format_max));
+        if (find(declaration->once()) == nullptr) append(std::move(declaration), {}, at);
+    }
+    return append(std::move(what), by, at);
+}
+
+flight& pending_writes::append(std::shared_ptr<const keyed_event> what, std::optional<member_id> by, utc_seconds at) {
     if (const auto* done = std::get_if<act>(&what->what()); done != nullptr && !done->is_from_voter()) {
         ++acts_in_flight_;
         locking_ = locking_ || done->what == deed::lock;

@@ -38,6 +38,7 @@ class pending_writes {
 public:
     pending_writes(const workshop& state, room_port& out) : state_(state), out_(out) {}
 
+    // In a workshop of an older log version, it proposes the declaration of the newest one first.
     flight& propose(std::shared_ptr<const keyed_event> what, std::optional<member_id> by, utc_seconds at);
     flight land(const std::shared_ptr<const keyed_event>& what);
     flight* find(const once_digest& key) { return flights_.find(key); }
@@ -57,6 +58,8 @@ public:
     std::deque<deferred_act>& deferred() { return deferred_; }
 
 private:
+    flight& append(std::shared_ptr<const keyed_event> what, std::optional<member_id> by, utc_seconds at);
+
     const workshop& state_;
     room_port& out_;
     keyed_queue<flight> flights_;

@@ -6,7 +6,6 @@
 #include "server/record/state/command_table.hpp"
 #include "server/record/state/idea_sorting.hpp"
 
-#include <sawt/log_format.hpp>
 #include <sawt/reasons.hpp>
 
 #include <algorithm>
@@ -157,8 +156,6 @@ void room::take_cast(member_id id, member& who, core::cast asked, std::int64_t n
         return members_.refuse(id, ballot->what(), {reason::too_busy, "", {}});
     // Of a secret ballot the log tells the minute its round was opened in.
     const bool is_secret = it != nullptr && it->plan.ballots == secrecy::secret;
-    // Only what working groups write can need a newer log version.
-    if (it != nullptr && is_by_tables(it->plan)) declare_format_for(ballot->what(), now_ms);
     if (is_sealed) return secrets_.propose_sealed(id, who.participant, ballot, std::get<std::string>(secret));
     flight& proposed =
         pending_.propose(logged ? logged : ballot, id, is_secret ? it->now().opened_at : whole_minute(now_ms / 1000));
@@ -195,13 +192,7 @@ void room::take_act(member_id id, member& who, const core::act_request& asked, s
     if (!secrets_.seal_papers(std::get<act>(std::get<event>(decided))))
         return members_.refuse(id, question->what(), {reason::not_saving, "", {}});
     event done = members_.with_heads(std::get<event>(std::move(decided)));
-    declare_format_for(done, now_ms);
     pending_.propose(log::keyed(std::move(done)), id, whole_minute(now_ms / 1000));
-}
-
-void room::declare_format_for(const event& what, std::int64_t now_ms) {
-    if (const std::uint32_t version = log_format_for(what); version > state_.log_format())
-        pending_.propose(log::keyed(format_declaration(version)), {}, whole_minute(now_ms / 1000));
 }
 
 void room::take_deferred(std::int64_t now_ms) {
@@ -329,7 +320,6 @@ void room::close_ended(std::int64_t now_ms) {
         if (!std::holds_alternative<event>(decided)) continue;
         if (pending_.find(once_of(std::get<event>(decided))) != nullptr) continue;
         event done = members_.with_heads(std::get<event>(std::move(decided)));
-        declare_format_for(done, now_ms);
         pending_.propose(log::keyed(std::move(done)), {}, whole_minute(now_ms / 1000));
     }
 }

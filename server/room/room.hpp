@@ -157,7 +157,6 @@ private:
     void take_question(member_id id, member& who, act asked, std::int64_t now_ms);
     void take_cast(member_id id, member& who, core::cast asked, std::int64_t now_ms);
     void take_act(member_id id, member& who, const core::act_request& asked, std::int64_t now_ms);
-    void declare_format_for(const event& what, std::int64_t now_ms);
     void take_deferred(std::int64_t now_ms);
     bool answer_if_known(member_id who, const std::shared_ptr<const keyed_event>& asked);
     void note_saving(std::int64_t now_ms);

@@ -96,9 +96,7 @@ import_answer create_workshop(log::event_log& into, const checked_file& file,
     core::workshop_keys keys = new_keys();
     if (std::get<agenda>(read).rules.long_code) keys.long_code = random_key(12);
 
-    workshop_made first{work.code, *agenda_text};
-    first.format = log_format_for(first);
-    std::vector<event> events{first};
+    std::vector<event> events{workshop_made{work.code, *agenda_text, log_format_max}};
     const bool has_cards = !file.is_template() && file.replayed->state().has_cards();
     if (has_cards)
         for (act& command : card_commands(file.replayed->state())) events.emplace_back(std::move(command));

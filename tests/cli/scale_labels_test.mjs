@@ -11,16 +11,13 @@ import { connect } from '../support/client.mjs';
 const labels = { low: { ar: 'غير مفيد', en: 'Useless' }, high: 'Essential' };
 const vote = (method, params) => ({ ...agenda().items[1], id: method, method, params: { min: 0, max: 4, ...params } });
 
-test('labels must be texts, belong to a rating scale, and raise the version of the log', async (t) => {
+test('labels must be texts and belong to a rating scale', async (t) => {
   const running = await server(t, agenda()),
     desk = await facilitator(t, running),
     add = (what) => desk.act('add', { what });
   await assert.rejects(add(vote('score', { low: 1 })), /params\.low.*must be a text/);
   await assert.rejects(add(vote('approval', { high: 'x' })), /params\.high.*is not a parameter/);
-  await add(vote('star', {}));
-  assert.doesNotMatch(await running.log('jsonl'), /"version":6/);
   await add(vote('score', labels));
-  assert.match(await running.log('jsonl'), /"version":6/);
 });
 
 for (const [method, legend] of [

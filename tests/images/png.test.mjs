@@ -71,5 +71,4 @@ test('exports keep each logo in its format, and only a light one gets a dark pla
   assert.equal(String(word.get('word/header1.xml')).match(/<a:solidFill>/g).length, 1);
   assert.ok((await file('hand-over.zip')).includes(`/images/${hashOf(png)}.png`));
   assert.equal(JSON.parse(await server.read('agenda.json')).branding.logos[0].backdrop, 'dark');
-  assert.match(await server.read('log.jsonl'), /^[^\n]*"format":5/);
 });

@@ -38,19 +38,16 @@ test('the chart can be changed while the vote is open and after its close, and n
   assert.deepEqual(closedRounds(await server.read('results')), closed);
   const log = await server.read('log.jsonl'),
     { newer, faults, refusals } = replay(log);
-  assert.match(log, /"type":"format","version":5\}\n[^\n]*"type":"chart"/);
   assert.deepEqual([newer, faults, refusals], [0, [], []]);
 });
 
-test('a chart in the agenda needs log version 5', async (t) => {
-  const { server, shown } = await served(t, [vote('poll', 'plurality', { chart: 'columns' })]);
+test('a chart can be chosen in the agenda', async (t) => {
+  const { shown } = await served(t, [vote('poll', 'plurality', { chart: 'columns' })]);
   assert.equal((await shown()).chart, 'columns');
-  assert.match(await server.read('log.jsonl'), /^[^\n]*"format":5/);
 });
 
-test('the high-contrast theme needs log version 5', async (t) => {
-  const { server, desk } = await served(t, [vote('poll')]);
+test('the projector can take the high-contrast theme', async (t) => {
+  const { desk } = await served(t, [vote('poll')]);
   await desk.act('show', { theme: 'contrast' });
   await desk.connection.next(({ type, stage }) => type === 'change' && stage.theme === 'contrast');
-  assert.match(await server.read('log.jsonl'), /"type":"format","version":5\}\n[^\n]*"theme":"contrast"/);
 });

@@ -51,14 +51,11 @@ for (const [name, entry, events] of logs)
     assert.deepEqual([finding.verdict, finding.newer, workshop], ['unproven', entry, null]);
   });
 
-test('a workshop declares a log version only if its agenda needs one', async (t) => {
-  const running = await server(t, null);
-  for (const [more, format] of [
-    [{}, undefined],
-    [{ batch: 1 }, 2],
-  ]) {
-    const { code, keys } = await create(running.ready, agendaOf([poll('one', more)]));
+test('a new workshop and its copy declare the newest log version', async (t) => {
+  const running = await server(t, null),
+    original = await create(running.ready, agendaOf([poll('one')]));
+  for (const { code, keys } of [original, await create(running.ready, { copy: original.code })]) {
     const [line] = (await running.get(`/api/workshops/${code}/log.jsonl`, keys.organiser)).split('\n');
-    assert.equal(JSON.parse(line).format, format);
+    assert.equal(JSON.parse(line).format, 10);
   }
 });

@@ -25,7 +25,6 @@ test('phones and exports get the changed text, also when it is not in the main l
   for (const text of read) assert.deepEqual([/Nouvelle question/.test(text), /Former/.test(text)], [true, false]);
   const outdated = async () => (await Facilitator.open(server)).welcome.workshop.items[0].outdated;
   assert.deepEqual(await outdated(), { title: { en: 'Former question' } });
-  assert.match(await server.read('log.jsonl'), /"type":"format","version":5\}\n[^\n]*"type":"replace"/);
 
   const text = { en: 'New question', fr: 'Nouvelle question' };
   await assert.rejects(
@@ -36,7 +35,7 @@ test('phones and exports get the changed text, also when it is not in the main l
   assert.equal(await outdated(), undefined);
 });
 
-test('the workshop’s translations reach documents and the console only, and need log version 6', async (t) => {
+test('the workshop’s translations reach documents and the console only', async (t) => {
   const server = await Server.start(
     agendaOf([vote('ideas', 'words', { options: undefined })], { languages: ['ar', 'en'] }),
   );
@@ -51,7 +50,6 @@ test('the workshop’s translations reach documents and the console only, and ne
   await assert.rejects(translate({ مختبر: 'Lab' }), /translations/);
 
   assert.match(await server.read('report.html?lang=en'), /&lt;Laboratory&gt;/);
-  assert.match(await server.read('log.jsonl'), /"type":"format","version":6\}\n[^\n]*"type":"agenda"/);
   const voter = await connect(server, { lang: 'en' });
   for (const text of [JSON.stringify(voter.welcome), await server.read('agenda.json')])
     assert.doesNotMatch(text, /Laboratory/);

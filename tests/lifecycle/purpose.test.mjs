@@ -65,13 +65,10 @@ for (const [field, what] of Object.entries({
   priorities: choice('themes', { priorities: true }),
   money: budget('JOD'),
 }))
-  test(`${field} needs log version 6`, async (t) => {
+  test(`the recount accepts an added vote with ${field}`, async (t) => {
     const { server, desk } = await served(t, [choice('first')]);
-    assert.doesNotMatch(await server.read('log.jsonl'), /"(format|version)":6/);
     await desk.act('add', { what });
     const log = await server.read('log.jsonl'),
       { newer, faults, refusals } = replay(log);
-    assert.match(log, /"type":"format","version":6\}\n[^\n]*"type":"add"/);
     assert.deepEqual([newer, faults, refusals], [0, [], []]);
-    assert.match(await (await served(t, [what])).server.read('log.jsonl'), /^[^\n]*"format":6/);
   });

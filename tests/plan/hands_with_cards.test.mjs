@@ -29,17 +29,14 @@ for (const [name, record] of Object.entries(PRESENT))
     const server = await Server.start(null, ['--sample']);
     t.after(() => server.stop());
     const meeting = await Meeting.open(server.ready, { cards: true }),
-      hands = (option, count) => meeting.desk.request({ type: 'act', do: 'hands', item: 'first', option, count }),
-      needsVersion10 = async () => /"version":10/.test(String(await meeting.file('log.jsonl')));
+      hands = (option, count) => meeting.desk.request({ type: 'act', do: 'hands', item: 'first', option, count });
     t.after(() => meeting.close());
     await record(meeting);
     await meeting.act('open', { item: 'first' });
     assert.equal((await hands('yes', PHONES)).type, 'receipt');
-    assert.equal(await needsVersion10(), false, 'the previous release accepts as many hands as there are phones');
     assert.equal(tallyOf(await meeting.desk.reloadWhenCounted(), 'first').attendance.awaits_papers, undefined);
     assert.equal((await hands('no', 3)).detail, 'hands-with-cards');
     assert.equal((await hands('no', 2)).type, 'receipt');
-    assert.equal(await needsVersion10(), true);
     await meeting.act('close', { item: 'first' });
 
     const [round] = (await meeting.desk.reloadWhenCounted()).items.first.rounds;

@@ -56,16 +56,6 @@ test('a malformed tag is refused with the cause', async () => {
   assert.match(await refusal('ar en fr es tr fa hi sw de'.split(' ')), /languages .*8/);
 });
 
-test('only another language raises the version of the log', async (t) => {
-  const formatOf = async () => JSON.parse((await running.log('jsonl')).split('\n')[0]).format;
-  await hold(t, agendaOf([poll('one')], { languages: ['es', 'ar'], title: { es: 'Taller', tr: 'Çalıştay' } }));
-  assert.equal(await formatOf(), undefined);
-  await hold(t, agendaOf([poll('one')], { languages: ['tr'] }));
-  assert.equal(await formatOf(), 6);
-  await hold(t, agendaOf([poll('one')], { title: { en: 'Workshop', 'zh-Hant-TW': '工作坊' } }));
-  assert.equal(await formatOf(), 6);
-});
-
 test('a phone gets one text: in its language, else the workshop’s others, else English, else any', async (t) => {
   const texts = [
     { 'zh-Hans': '简', 'zh-Hant': '繁', ar: 'ع', en: 'E' },

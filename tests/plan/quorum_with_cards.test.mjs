@@ -33,7 +33,6 @@ test('a prepared and an added vote count their quorum by the cards; without card
     compareRounds(replay(log), results).flatMap(({ differences }) => differences),
     [],
   );
-  assert.equal(JSON.parse(log.split('\n')[0]).format, 5, 'earlier releases would refuse this agenda');
 
   const refused = await admin(running.ready, 'workshops', agendaOf([motion('open')]));
   assert.equal(refused.status, 400);

@@ -123,7 +123,7 @@ test('the console learns what was assumed, and a correction changes the document
   const after = await seen();
   assert.deepEqual([after.role, after.assumed_role, after.check], ['election', undefined, before.check]);
   assert.match(await wordFile(day, 'plan'), /^Minutes$[^]*Elected: Candidate a/m);
-  assert.match(String(await day.file('log.jsonl')), /"type":"format","version":7[^]*"role":"election"/);
+  assert.match(String(await day.file('log.jsonl')), /"role":"election"/);
 });
 
 test('a choice between two options can be corrected into a motion', async (t) => {

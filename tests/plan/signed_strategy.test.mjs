@@ -122,17 +122,14 @@ test('the strategy of an eventful day', async (t) => {
 });
 
 for (const by of ['group', 'facilitator'])
-  test(`an exact cost from the ${by} declares log version 6 first, and a range does not`, async (t) => {
+  test(`an exact cost from the ${by} is logged, and must be a whole amount`, async (t) => {
     const tables = { id: 't', kind: 'vote', title: 'Groups', method: 'sheets', params: { costs: [1000] } },
       day = await StrategyDay.open(t, { items: [{ ...tables, options: ['1', '2'].map((id) => ({ id, text: id })) }] }),
-      ballot = (table, cost) => ({ table, after: 0, sheets: [{ what: 'Sample', cost }] }),
-      isDeclaration = ({ type, version }) => type === 'format' && version === 6;
+      ballot = (table, cost) => ({ table, after: 0, sheets: [{ what: 'Sample', cost }] });
     await day.holds('t', [ballot('1', 'b')]);
-    assert.equal((await entriesOf(day)).some(isDeclaration), false);
     if (by === 'group') await day.holds('t', [ballot('2', '750')]);
     else await day.desk.act('project', { item: 't', option: '1-1', set: { cost: '750' } });
-    const entries = await entriesOf(day);
-    assert.match(JSON.stringify(entries[entries.findIndex(isDeclaration) + 1]), /"cost":"750"/u);
+    assert.match(JSON.stringify(await entriesOf(day)), /"cost":"750"/u);
     for (const cost of ['0750', '7.5', '-1', '1,000', '1'.repeat(13)])
       await assert.rejects(day.desk.act('project', { item: 't', option: '1-1', set: { cost } }), /whole amount/u);
     await assertRecountAgrees(day);

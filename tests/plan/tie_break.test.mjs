@@ -88,7 +88,6 @@ test('the option that the facilitator chose is an objective, and every output sa
     results = await day.running.results(),
     differences = (/** @type {string} */ text) =>
       compareRounds(replay(text), results).flatMap((one) => one.differences);
-  assert.match(log, /"type":"format","version":5\}\n[^\n]*"type":"tiebreak"/);
   assert.deepEqual([replay(log).refusals, differences(log)], [[], []]);
   const kinds = differences(log.replace('"options":["water"],"round"', '"options":["school"],"round"')).map(
     ({ what }) => what,
@@ -104,5 +103,4 @@ test('without a tie-break, as in logs of 0.3.0, the projects of the tied priorit
     [['Theme lab'], ['Theme school', 'Theme water']],
   );
   assertAllProjects(await outputsOf(day));
-  assert.doesNotMatch(String(await day.file('log.jsonl')), /"version":5/);
 });

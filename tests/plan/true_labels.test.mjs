@@ -133,17 +133,13 @@ test('a first report names lost funding, and no decider unless somebody was name
   assert.doesNotMatch(await plan.report(), /as committed/u, 'the next report does not repeat it');
 });
 
-test('a project on hold keeps its status, needs attention, can be overdue, and raises the log version', async (t) => {
+test('a project on hold keeps its status, needs attention, and can be overdue', async (t) => {
   const plan = await approvedPlan(t),
-    { running } = plan,
-    versionOfLog = async () =>
-      [...(await (await call(running, 'log.jsonl')).text()).matchAll(/"type":"format".*?"version":(\d+)/gu)].pop()[1];
+    { running } = plan;
   await plan.change({ subject: ROOFS, key: '2025-03-01' }, { status: 'in-progress' });
   await plan.issue(1, '2025-06-30');
   const issued = await plan.report('report=1');
-  assert.equal(await versionOfLog(), '9');
   await plan.change({ subject: ROOFS, key: '2025-06-01' }, { on_hold: 'on' });
-  assert.equal(await versionOfLog(), '10');
   assert.equal((await verified(running, '--key', await logKeyOf(running))).verdict, 'sound');
 
   const { status, on_hold, overdue } = await plan.project(ROOFS),

@@ -74,7 +74,7 @@ test('a replacement gives the objectives and feeds later steps, and every docume
       ['later', 'new'],
     ],
   );
-  assert.match(String(await day.file('log.jsonl')), /"type":"format","version":9\}\n[^\n]*"then":"replace"/);
+  assert.match(String(await day.file('log.jsonl')), /"then":"replace"/);
   await assertVerified(day);
 });
 

@@ -6,6 +6,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { LOG_FORMAT_MAX } from '../../web/recount/log_format.js';
 import { verify } from '../../web/recount/verify.js';
 import { admin, call } from '../support/http.mjs';
 import { test } from '../support/long_cases.mjs';
@@ -70,6 +71,14 @@ for (const { version, archive, expected } of releases)
         { a: 6, b: 3, c: 1 },
       ],
     );
+    const entries = (await server.get('log.jsonl'))
+        .trim()
+        .split('\n')
+        .map((line) => JSON.parse(line)),
+      size = Number(expected.checkpoint.split('\n')[1]),
+      isNewest = ({ type, version, format }) => (type === 'format' ? version : format) === LOG_FORMAT_MAX,
+      declarations = entries.filter(isNewest).map(({ entry }) => entry);
+    assert.ok(declarations.length === 1 && declarations[0] <= size + 1, 'the newest log version is declared first');
     const anchors = ['--key', expected.workshop.log_key, '--checkpoint', expected.checkpoint];
     execFileSync(program, ['verify', '-', ...anchors], { input: await server.get('log.jsonl') });
 

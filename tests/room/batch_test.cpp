@@ -125,30 +125,6 @@ TEST_CASE("a batch is refused in a secret vote and outside 1 to 1000") {
     }
 }
 
-TEST_CASE("the log declares its version once, just before the first batch") {
-    test::bench b;
-    const member_id console = b.facilitator();
-    const auto add = [&](const std::string& id, const json& more) {
-        json vote = json::parse(test::plan)["items"][1];
-        vote["id"] = id;
-        vote.update(more);
-        b.acts(console, "add-item-" + id, R"("do":"add","what":)" + vote.dump());
-    };
-    add("plain", json::object());
-    b.flush();
-    add("lost", {{"batch", 1}});
-    b.fail();
-    b.pass(5000);
-    add("first", {{"batch", 1}});
-    add("second", {{"batch", 1}});
-    b.acts(console, "by-client", R"("do":"format")");
-    b.flush();
-    std::vector<std::string> types;
-    for (const std::string& line : b.lines()) types.push_back(json::parse(line)["type"]);
-    CHECK(types == std::vector<std::string>{"workshop", "add", "format", "add", "add"});
-    CHECK(b.last(console, "refused")["reason"] == "not-allowed");
-}
-
 TEST_CASE("many new participants raise a warning in a real workshop, and none in a sample") {
     for (const bool sample : {false, true}) {
         test::bench b(live_agenda(json::object(), {{"sample", sample}}));

@@ -4,6 +4,8 @@
 #include "server/room/room.hpp"
 #include "tests/catch.hpp"
 
+#include <sawt/log_format.hpp>
+
 #include <nlohmann/json.hpp>
 
 #include <map>
@@ -42,7 +44,7 @@ struct bench : room::room_port {
     std::vector<std::pair<room::count_key, std::shared_ptr<const round_votes>>> elsewhere;
 
     explicit bench(const std::string& agenda = plan) {
-        const auto first = log->found({"482913", "{}"}, {"482913", agenda}, 1795507200);
+        const auto first = log->found({"482913", "{}"}, {"482913", agenda, log_format_max}, 1795507200);
         hall.replay(std::get<entry>(read_entry(first->line)), first->leaf);
         hall.move_to({{"u:80", R"({"url":"u"})", R"({"phone":"p"})"}, {"v:80", R"({"url":"v"})", R"({"phone":"q"})"}});
     }

@@ -1,7 +1,6 @@
 #include "tests/room/commands.hpp"
 
 #include <sawt/agenda_json.hpp>
-#include <sawt/log_format.hpp>
 
 namespace sawt::test::presenting {
 
@@ -53,20 +52,6 @@ TEST_CASE("a copy of the agenda keeps pictures, notes, branding and admission") 
     CHECK(copy["items"][0] == page("d1-1", '1'));
     CHECK(copy["items"][1]["options"][0]["image"] == image('c'));
     CHECK(copy["items"][1]["speaker_note"] == "private remark");
-}
-
-TEST_CASE("each new agenda field needs log version 4") {
-    const auto version = [](const char* items, const json& more = json::object()) {
-        return log_format_for(workshop_made{"482913", agenda_with(items, more)});
-    };
-    CHECK(version(R"([{"id":"s","kind":"slide","title":"S"}])") == 1);
-    for (const char* member : {"image", "deck", "speaker_note", "questions"})
-        CHECK(version(json::array({{{member, 1}}}).dump().c_str()) == 4);
-    CHECK(version(R"([{"options":[{"image":{}}]}])") == 4);
-    CHECK(version(R"([{"params":{"categories":[]}}])") == 4);
-    CHECK(version(R"([{"params":{"eligible":"cards"}}])") == 4);
-    CHECK(version("[]", {{"branding", {{"accent", "#000000"}}}}) == 4);
-    CHECK(version("[]", {{"settings", {{"admission", "cards"}}}}) == 4);
 }
 
 TEST_CASE("a malformed picture or colour is refused with its path") {

@@ -36,7 +36,6 @@ TEST_CASE("questions are refused until they are enabled, and again once they are
     const member_id who = room.follower(1);
     CHECK(room.ask(who, "Why?")["reason"] == "questions-closed");
     must_run(room, room.desk, {{"do", "questions"}, {"mode", "open"}});
-    CHECK(room.hall.state().log_format() == 4);
     CHECK(room.last(who, "change")["stage"]["questions"] == "open");
     const json id = room.ask(who, "Why?")["entry"];
     must_run(room, room.desk, {{"do", "questions"}, {"mode", "closed"}});

@@ -191,7 +191,7 @@ private:
         std::set<std::string> counted;
         round_number open = 0;
         int countdowns = 0;
-        bool has_format = false, archived = false;
+        bool archived = false;
         for (const log::placed& one : in_.entries) {
             const event& what = one.what->what();
             const std::string id = id_of(what);
@@ -205,9 +205,9 @@ private:
             count(std::get_if<ballot_cast>(&what));
             count(std::get_if<ballot_sealed>(&what));
             const auto* done = std::get_if<act>(&what);
+            const bool is_declaration = done != nullptr && done->what == deed::format;
+            must(is_declaration == (one.at.number == 2), "the log version is not declared once, as the second entry");
             if (done == nullptr) continue;
-            if (done->what == deed::format) has_format = true;
-            if (done->what == deed::archive) must(has_format, "an archive entry comes before its log version");
             if (done->what == deed::archive && open == 0 && !refused_.contains(id)) archived = true;
             if (done->what == deed::unarchive) archived = false;
             if (done->what == deed::open && !archived) open = *done->round;

@@ -29,8 +29,8 @@ public:
         in_.is_shared = nodes_.size() > 1;
         in_.hear = [](std::uint64_t, const std::string&) {};
         in_.dismissed = [](std::uint64_t) {};
-        workshop_made made{code, canonical(some_agenda()).value()};
-        made.format = log_format_for(made);
+        // With an older log version, each node may declare the newest.
+        const workshop_made made{code, canonical(some_agenda()).value(), seed % 2 == 0 ? log_format_max : 9};
         const auto first = in_.log->found({code, "{}"}, made, in_.now / 1000).value();
         in_.entries.push_back({{1, first.leaf}, false, in_.now / 1000, log::keyed(made)});
         for (auto& one : nodes_) one = std::make_unique<node>(in_);
@@ -161,7 +161,7 @@ private:
     // Many of these do not fit the moment, and are refused.
     void correct() {
         const std::string name = one_of(std::array{"tiebreak", "tiebreak", "tiebreak", "tiebreak", "project", "project",
-            "hands", "void", "restore", "exclude", "lock", "unlock", "reissue", "revoke", "agenda", "stands", "round",
+            "hands", "void", "restore", "exclude", "lock", "unlock", "reissue", "revoke", "agenda", "void", "round",
             "open", "attendance", "attendance"});
         json command{{"do", name}, {"item", item_}, {"text", "A sample reason"}, {"card", 1 + in_.below(phones)},
             {"count", in_.below(4)}, {"options", json::array({one_of(option_ids)})}};
@@ -170,7 +170,7 @@ private:
         if (name == "hands" && !command.contains("option")) command["mode"] = "abstain";
         if (name == "attendance") command["present"] = 1 + in_.below(2 * phones);
         if (name == "void" && !command.contains("option")) command["then"] = "repeat";
-        command["set"] = one_in(4) ? json{{"status", "done"}} : json{{"lead", "A sample lead"}};
+        command["set"] = one_in(4) ? json{{"hidden", true}} : json{{"lead", "A sample lead"}};
         command["what"]["groups"] = state_at(0).plan().groups.empty() ? json::array() : groups_with_one_renamed();
         run(std::move(command));
     }

@@ -1,6 +1,7 @@
 // Workshop files and deletion with PostgreSQL, while three nodes are running.
 
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import { after, before, test } from 'node:test';
 
 import { entriesOf } from '../kill/ledger.mjs';
@@ -8,6 +9,7 @@ import { Databases, tool } from '../nodes/databases.mjs';
 import { startNodes, stopNodes } from '../nodes/nodes.mjs';
 import { changesOf, FIRST_DAY, plannedDay, projectsOf, readRegister, record } from '../plan/register.mjs';
 import { agendaOf, vote } from '../releases/client.mjs';
+import { releases } from '../releases/recorded.mjs';
 import { connect, Facilitator } from '../support/client.mjs';
 import { admin, create } from '../support/http.mjs';
 import { until } from '../support/until.mjs';
@@ -69,6 +71,24 @@ test('a plan’s history continues in PostgreSQL, is the same at every node, and
     ['520000', '530000', '540000'],
   );
   for (const hall of halls) assert.deepEqual(await plansAt(hall), returned);
+});
+
+test('an imported workshop of 0.4.0 declares the newest log version once, with its first new entries', async () => {
+  const { archive } = releases.find(({ version }) => version === '0.4.0'),
+    { code } = await open(nodes[0].ready, execFileSync('tar', ['-xzOf', archive, 'cards.sawt'])),
+    halls = await Promise.all(nodes.map((node) => workshopAt(node.ready, code))),
+    linesAt = async (hall) => (await logOf(hall)).split('\n').filter((line) => line.includes('"entry":')),
+    stored = await linesAt(halls[0]),
+    desks = await Promise.all(halls.map((hall) => Facilitator.open(hall)));
+  assert.doesNotMatch(stored.join('\n'), /"(format|version)":10/);
+  assert.deepEqual(await linesAt(halls[1]), stored);
+
+  await Promise.all(desks.map((desk) => desk.act('show', { view: 'black' })));
+  const added = (await linesAt(halls[2])).slice(stored.length).map((line) => JSON.parse(line));
+  assert.deepEqual(
+    added.map(({ type, version }) => version ?? type),
+    [10, 'show', 'show', 'show'],
+  );
 });
 
 test('a workshop is deleted at every node while another one votes, and its code stays used', async () => {

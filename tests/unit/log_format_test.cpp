@@ -72,29 +72,3 @@ TEST_CASE("a log that declares this version is sound") {
     CHECK(is_sound(report));
     CHECK_FALSE(report.newer);
 }
-
-TEST_CASE("only events that use a new feature need a new version") {
-    const auto command = [](deed what, std::string body) {
-        act made;
-        made.what = what;
-        made.body = std::move(body);
-        return made;
-    };
-    CHECK(log_format_for(command(deed::open, "")) == 1);
-    CHECK(log_format_for(command(deed::add, R"({"id":"batch","title":"batch"})")) == 1);
-    CHECK(log_format_for(command(deed::add, R"({"batch":1})")) == 2);
-    CHECK(log_format_for(command(deed::replace, R"({"batch":5})")) == 2);
-    CHECK(log_format_for(command(deed::agenda, R"({"items":[{},{"batch":1}]})")) == 2);
-    CHECK(log_format_for(command(deed::archive, "")) == 2);
-    CHECK(log_format_for(command(deed::role, "")) == 7);
-    CHECK(log_format_for(command(deed::add, R"({"id":"role","title":"role"})")) == 1);
-    CHECK(log_format_for(command(deed::add, R"({"role":"poll"})")) == 7);
-    CHECK(log_format_for(command(deed::agenda, R"({"head_count":45})")) == 7);
-    for (const auto& [field, version] : {std::pair{"status", 8U}, {"on_hold", 10U}, {"finished", 10U}}) {
-        act change = command(deed::plan_register, "");
-        change.set = R"({"changes":[{"field":"news"},{"field":")" + std::string(field) + R"("}]})";
-        CHECK(log_format_for(change) == version);
-    }
-    CHECK(log_format_for(workshop_made{"482913", R"({"items":[{}]})"}) == 1);
-    CHECK(log_format_for(workshop_made{"482913", R"({"items":[],"rehearsal_of":"111111"})"}) == 2);
-}

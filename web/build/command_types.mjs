@@ -8,7 +8,7 @@ export const TYPES_FILE = new URL('../shared/command_types.d.ts', import.meta.ur
 
 /** @typedef {{name: string, members: string[], report_key: string, flags: string[]}} CommandRow */
 
-const ROW = /\{"(\w+)",\s+"([\w ]*)",\s+deed::\w+,\s+target::\w+,\s+\d+,\s+"(\w*)"(?:,([\w\s|]+))?\}/g;
+const ROW = /\{"(\w+)",\s+"([\w ]*)",\s+deed::\w+,\s+target::\w+,\s+"(\w*)"(?:,([\w\s|]+))?\}/g;
 
 /**
  * @param {string} source the C++ file

@@ -201,12 +201,11 @@ export function createCommands(desk, dialogs) {
 
   /** Of a secret vote there is nothing to show before it is closed; a key that was pressed gets the reason. @param {Item} item */
   function reveal(item) {
-    const { number, is_public, is_latest } = describeRound(item);
+    const { number, is_public } = describeRound(item);
     if (!is_public && isSealed(item)) return void desk.notices.refuse(desk.i18n.t('secret_reveal'));
     desk.change({ round: null });
     if (!is_public && projectsOldRound(desk.state, item)) void showLeavingOpen(item);
-    // Without `round` the command means the latest one, and earlier releases can still read the log.
-    return desk.perform({ do: is_public ? 'hide' : 'reveal', item: item.id, ...(!is_latest && { round: number }) });
+    return desk.perform({ do: is_public ? 'hide' : 'reveal', item: item.id, round: number });
   }
 
   /** The main button stops offering to sort these ideas. @param {Item} item */

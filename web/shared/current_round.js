@@ -5,7 +5,6 @@
  * @typedef {object} RoundDescription
  * @property {number} number
  * @property {import('./wire.js').Status} status
- * @property {boolean} is_latest
  * @property {boolean} is_final its figures are a result, and no longer the count so far
  * @property {boolean} is_official
  * @property {boolean} is_annulled
@@ -26,7 +25,6 @@ export function describeRound(item, number = currentRound(item)) {
   return {
     number,
     status,
-    is_latest,
     is_final: status === 'closed',
     is_official: !!record?.official,
     is_annulled: record?.void !== undefined,

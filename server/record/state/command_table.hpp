@@ -23,7 +23,7 @@ inline constexpr unsigned keeps_results = 1U << 2;
 inline constexpr unsigned prepares = 1U << 3;
 // The report's list of steps omits it.
 inline constexpr unsigned unreported = 1U << 4;
-// Only the server or a voter can cause it, so the pages' type `Act` omits it.
+// It is retired, or only the server or a voter can cause it, so the pages' type `Act` omits it.
 inline constexpr unsigned not_from_console = 1U << 5;
 // The holder of the assistant's link may send it.
 inline constexpr unsigned for_assistant = 1U << 10;
@@ -47,7 +47,6 @@ struct command_properties {
     std::string_view members;  // that a request may have, each between spaces
     deed id;
     command_target target;
-    std::uint32_t log_version;    // that introduced it; its content can require a later one (log_format_for)
     std::string_view report_key;  // its name in the catalogue's section `report`, or empty
     unsigned flags = 0;
 

@@ -4,19 +4,12 @@
 
 namespace sawt {
 
-bool has_quorum_without_eligible(const nlohmann::json& item) {
-    const auto params = item.find("params");
-    if (params == item.end()) return false;
-    const auto is_set = [&](const char* name) { return params->contains(name) && !params->at(name).is_null(); };
-    return is_set("quorum") && !is_set("eligible");
-}
-
 void default_eligible(nlohmann::json& item, const agenda& plan) {
     const bool has_number = plan.rules.cards || (plan.meeting && plan.meeting->members);
     const auto given = item.find("params");
     if (!has_number || given == item.end() || !given->is_object()) return;
-    const bool needs_number =
-        has_quorum_without_eligible(item) || given->value("majority_of", nlohmann::json()) == "members";
+    const bool needs_number = !given->value("quorum", nlohmann::json()).is_null() ||
+        given->value("majority_of", nlohmann::json()) == "members";
     if (needs_number && (*given)["eligible"].is_null()) (*given)["eligible"] = "cards";
 }
 

@@ -7,10 +7,8 @@
 
 namespace sawt {
 
+// Gives `"eligible": "cards"` to an item with a quorum or a majority of all members, if the workshop has a number.
 // `item` is as in an agenda file, and may be malformed.
-bool has_quorum_without_eligible(const nlohmann::json& item);
-
-// Gives `"eligible": "cards"` to such an item, and to one with a majority of all members, if the workshop has a number.
 void default_eligible(nlohmann::json& item, const agenda& plan);
 
 }  // namespace sawt

@@ -27,7 +27,7 @@ import { askQuestions, hideStrayIdea, joinWithPhone, reopenResult, voteOnPhone, 
 /** @typedef {import('./workshop.mjs').Workshop} Workshop */
 
 /** The log entries that the next key may cause. None of them changes what anyone wrote. */
-const STEPS = ['show', 'open', 'countdown', 'close', 'opened', 'reveal', 'moderate', 'format'];
+const STEPS = ['show', 'open', 'countdown', 'close', 'opened', 'reveal', 'moderate'];
 const STEPS_MAX = 150;
 
 /** Remembers which log entries came from the next key. */

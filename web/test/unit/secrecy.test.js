@@ -135,7 +135,7 @@ test('desk: an open secret vote is not revealed, by button or key, and the reaso
   assert.deepEqual([secret.sent, secret.refused], [[], ['secret_reveal']]);
   const closed = deskWith(vote({ secrecy: 'secret', status: 'closed' }));
   closed.desk.commands.run('reveal');
-  assert.deepEqual([closed.sent, closed.refused], [[{ do: 'reveal', item: 'v' }], []]);
+  assert.deepEqual([closed.sent, closed.refused], [[{ do: 'reveal', item: 'v', round: 1 }], []]);
 });
 
 test('desk: a secret vote is not shown by group', () => {
