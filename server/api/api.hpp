@@ -75,7 +75,7 @@ private:
     bool has_connection_check(const net::request& asked) const;
     route::handler save_file, upload_file, import_file, cancel_import, list_transfers;
     route::handler list_access, save_workspace, delete_workspace, add_link, revoke_link, change_details;
-    route::handler joint_report, list_projects, update_project, revealed_results, get_strategy, update_strategy;
+    route::handler joint_report, list_projects, revealed_results, retired_plan_route;
     route::handler get_register, update_register, list_decisions, record_decision;
     route::handler list_watch_links, add_watch_link, revoke_watch_link;
     route::handler add_assistant_link, revoke_assistant_link;

@@ -59,14 +59,14 @@ std::string projects_body(
     return body + "]}";
 }
 
-core::message command_in(const net::request& asked, const char* name) {
+core::message register_command_in(const net::request& asked) {
     auto body = parse_json(asked.body);
     if (!body || !body->is_object()) {
         core::bad_message wrong;
         wrong.problem = "the body must be an object";
         return wrong;
     }
-    body->update({{"type", "act"}, {"do", name}});
+    body->update({{"type", "act"}, {"do", "register"}});
     body->emplace("id", core::to_text(random_16()));
     return core::read_message(body->dump());
 }
@@ -117,26 +117,8 @@ void api::list_projects(const net::request& asked, room_host* host, const answer
     });
 }
 
-// The same as the `project` command on a socket.
-void api::update_project(const net::request& asked, room_host* host, const answer& done) {
-    core::message says = command_in(asked, "project");
-    if (const auto* wrong = std::get_if<core::bad_message>(&says))
-        return done(error(400, "bad-message", asked, wrong->problem));
-    answer_command(asked, *host, std::get<core::act_request>(std::move(says)).what, done);
-}
-
-void api::get_strategy(const net::request& asked, room_host* host, const answer& done) {
-    const auto caller = caller_of(asked);
-    const bool is_viewer = !caller || caller->role == workspaces::access_role::viewer;
-    host->query([done, is_viewer](room_queries& room) { done(json_response(room.plan_outline(is_viewer))); });
-}
-
-// The same as the `plan` command on a socket.
-void api::update_strategy(const net::request& asked, room_host* host, const answer& done) {
-    core::message says = command_in(asked, "plan");
-    if (const auto* wrong = std::get_if<core::bad_message>(&says))
-        return done(error(400, "bad-message", asked, wrong->problem));
-    answer_command(asked, *host, std::get<core::act_request>(std::move(says)).what, done);
+void api::retired_plan_route(const net::request& asked, room_host* host, const answer& done) {
+    done(error(410, "not-found", asked, "this route is retired: use /api/workshops/" + host->code() + "/register"));
 }
 
 void api::get_register(const net::request& asked, room_host* host, const answer& done) {
@@ -158,7 +140,7 @@ void api::get_register(const net::request& asked, room_host* host, const answer&
 
 // The same as the `register` command on a socket, but a version or report gets the server's time zone by default.
 void api::update_register(const net::request& asked, room_host* host, const answer& done) {
-    core::message says = command_in(asked, "register");
+    core::message says = register_command_in(asked);
     if (const auto* wrong = std::get_if<core::bad_message>(&says))
         return done(error(400, "bad-message", asked, wrong->problem));
     act command = std::get<core::act_request>(std::move(says)).what;

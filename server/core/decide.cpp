@@ -6,6 +6,7 @@
 #include "server/record/state/command_table.hpp"
 #include "server/record/state/default_eligible.hpp"
 #include "server/record/state/pile_commands.hpp"
+#include "server/record/state/project_progress.hpp"
 #include "server/record/state/raised_hands.hpp"
 #include "server/record/state/word_languages.hpp"
 #include "server/record/counting/reason_category.hpp"
@@ -144,6 +145,21 @@ void add_card_limit(const workshop& state, const item_state* vote, act& hands) {
         hands.present = card_holders_present(state);
 }
 
+// Why the command may no longer be sent, or empty. Replay still accepts it, because stored logs contain it.
+std::string_view retirement_notice(const act& command) {
+    switch (command.what) {
+        case deed::plan: return "plan is retired: use the command register";
+        case deed::merge: return "merge is retired: use the command sort";
+        case deed::part: return "part is retired: use the command sort";
+        case deed::stands: return "stands is retired: use the command void on the rounds that should not count";
+        case deed::project:
+            return sets_progress(nlohmann::json::parse(command.set, nullptr, false))
+                ? "status, news and spent are retired in project: use the command register"
+                : "";
+        default: return "";
+    }
+}
+
 }  // namespace
 
 event ballot_of(const workshop& state, actor who, cast asked) {
@@ -186,6 +202,8 @@ bool is_allowed(const workshop& state, role sender, const act& command) {
 decision decide(const workshop& state, const actor& who, const act_request& asked, utc_seconds now,
     const std::array<unsigned char, 16>& random) {
     if (!is_allowed(state, who.as, asked.what)) return refusal{reason::not_allowed, "", {}};
+    if (const std::string_view notice = retirement_notice(asked.what); !notice.empty())
+        return malformed_command(std::string(notice));
     act done = asked.what;
     done.by = to_text(who.as);
     const item_state* it = state.find(done.item);

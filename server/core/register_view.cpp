@@ -1,6 +1,5 @@
 #include "server/core/register_view.hpp"
 
-#include "server/core/plan_outline.hpp"
 #include "server/record/plan/dates.hpp"
 #include "server/record/plan/gaps.hpp"
 #include "server/record/plan/project_list.hpp"
@@ -10,9 +9,21 @@
 
 #include <nlohmann/json.hpp>
 
+#include <algorithm>
+
 namespace sawt::core {
 
 namespace {
+
+// The leading reasons against an option, which Plan offers as risks.
+std::vector<std::string> concerns_about(const std::vector<option_reasons>& all, const std::string& option) {
+    constexpr std::size_t concerns_max = 5;
+    std::vector<std::string> concerns;
+    if (const auto about = std::ranges::find(all, option, &option_reasons::option); about != all.end())
+        for (std::size_t i = 0; i < std::min(about->against.size(), concerns_max); ++i)
+            concerns.push_back(about->against[i].text);
+    return concerns;
+}
 
 // Each overload of `view` gives one definition of the schema. Absent values are null until `prune` removes them.
 class register_writer {

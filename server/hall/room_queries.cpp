@@ -3,7 +3,6 @@
 #include "server/core/encrypted_ballot.hpp"
 #include "server/core/project_list.hpp"
 #include "server/core/watch_frames.hpp"
-#include "server/core/plan_outline.hpp"
 
 #include <sawt/ballot_limits.hpp>
 #include <sawt/checkpoint.hpp>
@@ -52,10 +51,6 @@ std::shared_ptr<const project_lists> room_queries::projects() {
 
 std::string room_queries::revealed_results() const {
     return core::revealed_view(visible_to(disclosure::audience::watcher), room_.result_finder());
-}
-
-std::string room_queries::plan_outline(bool is_viewer) const {
-    return core::plan_outline(visible_to(is_viewer ? disclosure::audience::watcher : disclosure::audience::organiser));
 }
 
 std::string room_queries::checkpoint() const {

@@ -58,9 +58,6 @@ public:
 
     std::string revealed_results() const;
 
-    // A viewer gets only the objectives and projects of revealed results.
-    std::string plan_outline(bool is_viewer) const;
-
     // The signed checkpoint of the whole log.
     std::string checkpoint() const;
 

@@ -67,7 +67,11 @@ inEachEngine(
       await desk.opens('ideas');
       await vote('ideas', (index) => (ideas[index].length > 0 ? { words: ideas[index] } : {}));
       await closes();
-      await other.act('merge', { item: 'ideas', options: ['مختبر فحص', 'إنشاء مختبر للفحص'] });
+      await other.act('sort', {
+        item: 'ideas',
+        options: ['مختبر فحص', 'إنشاء مختبر للفحص'],
+        what: { topic: 'alike', new: true },
+      });
       await reveals();
 
       await asksWhat();

@@ -55,7 +55,11 @@ inEachEngine('ideas in categories', (place) => {
     for (const { page } of [stage, phone]) assert.deepEqual(await violationsWherePossible(page), []);
 
     await desk.act('categorise', { item: 'swot', options: ['الاستيراد'], category: 'opportunities' });
-    await desk.act('merge', { item: 'swot', options: ['المهارة', 'الخبرة'] });
+    await desk.act('sort', {
+      item: 'swot',
+      options: ['المهارة', 'الخبرة'],
+      what: { topic: 'alike', new: true, category: 'strengths' },
+    });
     await seesElement(stage, '[data-category="strengths"] .card[data-pile][data-count="2"]');
     assert.deepEqual(await cardsOn(stage), { ...empty, strengths: ['المهارة'], opportunities: ['الاستيراد'] });
   });

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { recordProgress } from '../plan/plan_fields.mjs';
 import { StrategyDay } from '../plan/strategy_day.mjs';
 import { until } from '../support/until.mjs';
 import { violations } from './room/axe.mjs';
@@ -111,7 +112,7 @@ inEachEngine(
         { running } = day,
         original = running.code;
       await day.whole();
-      await day.desk.act('project', { item: 'tables', round: 1, option: '1-1', set: { status: 'done' }, was: {} });
+      await recordProgress(day, 'project/tables/1/1-1', { status: 'done' });
       const log = await running.log('jsonl');
       const context = await place.context(t);
       const desk = await openStartPage(context, running);

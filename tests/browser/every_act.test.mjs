@@ -1,15 +1,15 @@
-// A day on which everything happened: each act that a log can hold, and each form of result. The records page shows all of it and finds it
+// A day on which everything happened: each act that a new log can hold, and each form of result. The records page shows all of it and finds it
 // right, and the check page reads the log without a server. Whoever adds an act has to make it happen here.
 
 import assert from 'node:assert/strict';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 
+import { commands } from '../docs/interfaces.mjs';
 import { ballotOf } from '../load/ballots.mjs';
-import { top } from '../support/packages.mjs';
 import { until } from '../support/until.mjs';
 import { ideasVote, submits } from './room/audience.mjs';
 import { kindsAgenda } from './room/kinds.mjs';
@@ -19,9 +19,7 @@ import { few } from './room/sampling.mjs';
 import { errorsOf } from './room/skipped_checks.mjs';
 import { atEnd, facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
-const acts = [...readFileSync(join(top, 'server/record/state/deeds.cpp'), 'utf8').matchAll(/^ +\{"(\w+)", "/gm)].map(
-  ([, act]) => act,
-);
+const acts = [...commands(), 'refused', 'ask', 'upvote', 'check_in'];
 const groups = ['tanneries', 'tanneries', 'designers', 'designers', 'showrooms', 'showrooms'];
 
 /** Makes all of it happen. */
@@ -55,7 +53,6 @@ async function live(t) {
   for (const count of [3, 0]) await byWire.act('hands', { item, option: first.options[0].id, count });
   await byWire.act('close', { item });
   await byWire.act('attendance', { item, round: 1, present: 12, text: { en: 'Counted again' } });
-  await byWire.act('stands', { item, round: 1 });
   await byWire.act('amend', { item, text: { en: 'What comes first of all?' } });
   await byWire.act('chart', { item, chart: 'bars' });
   await byWire.act('void', { item, round: 1, text: { en: 'Guests voted' } });
@@ -67,9 +64,6 @@ async function live(t) {
   await byWire.act('cover', { item: texts.id, word, text: { en: 'It names somebody' } });
   await byWire.act('uncover', { item: texts.id, word });
   await byWire.act('hide_request', { item: texts.id, word, state: 'withdrawn' });
-  const written = groups.flatMap((group, i) => (i === 4 ? [] : ballotOf(`voter ${i}`, group, texts).words));
-  await byWire.act('merge', { item: texts.id, options: [word, written.find((other) => other !== word)] });
-  await byWire.act('part', { item: texts.id, options: [word] });
   await byWire.act('flipchart', { item: texts.id, options: ['From paper'] });
   await byWire.act('sort', { item: texts.id, options: [word, 'From paper'], what: { topic: 'a', new: true } });
   await byWire.act('retitle', { item: texts.id, what: { topic: 'a', title: 'A topic' } });
@@ -113,7 +107,6 @@ async function live(t) {
   await Promise.all(crowd.slice(1).map((voter) => voter.settled()));
   await byWire.act('close', { item: 'size' });
   await byWire.act('limit', { item: 'size', max: '100' });
-  await byWire.act('plan', { base: 0, set: { 'strategy:vision': 'Known for quality' } });
   await byWire.act('register', { base: 0, set: { changes: [{ subject: 'strategy', field: 'start', value: '2027' }] } });
   await byWire.act('add', { what: extra });
   await byWire.act('replace', { item: extra.id, what: { ...extra, title: 'Another one' } });
@@ -122,7 +115,7 @@ async function live(t) {
   await byWire.act('agenda', { what: { title: { en: 'Another title' } } });
   // Ballots that were turned away come into the log together, some seconds after the first.
   await until('the late ballot is in the log', async () => (await running.log('jsonl')).includes('"refused"'));
-  await byWire.act('archive'); // also writes a `format` entry
+  await byWire.act('archive');
   await byWire.act('unarchive');
   return { plan, running, log: await running.log('jsonl') };
 }

@@ -133,7 +133,7 @@ test('each of sixty ideas is in log, table and report, under the option that it 
   await byWire.act('cover', { item: 'ideas', word: 'Rude words', text: 'An insult' });
   const checkOf = async () => (await running.results()).items.find(({ id }) => id === 'ideas').rounds[0].check;
   const check = await checkOf();
-  await byWire.act('merge', { item: 'ideas', options: ideas.slice(0, 3) });
+  await byWire.act('sort', { item: 'ideas', options: ideas.slice(0, 3), what: { topic: 'alike', new: true } });
   assert.equal(await checkOf(), check, 'putting together changes no count');
   const from = (options) => [{ item: 'ideas', round: 1, options }];
   await byWire.act('replace', {

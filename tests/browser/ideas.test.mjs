@@ -85,7 +85,12 @@ inEachEngine(
       );
       // Each merge arrives while the cards still slide after the one before.
       for (let merged = 1; merged <= 6; merged += 1) {
-        await byWire.act('merge', { item: 'ideas', round: 1, options: terms.splice(0, 2) });
+        await byWire.act('sort', {
+          item: 'ideas',
+          round: 1,
+          options: terms.splice(0, 2),
+          what: { topic: `topic-${merged}`, new: true },
+        });
         await stage.sees('one more stack', (n) => document.querySelectorAll('[data-pile]').length === n, merged);
       }
       await settle(stage.page);

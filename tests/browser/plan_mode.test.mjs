@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { wordOf } from '../plan/documents.mjs';
+import { setPlan } from '../plan/plan_fields.mjs';
 import { changesOf, projectsOf, record } from '../plan/register.mjs';
 import { StrategyDay } from '../plan/strategy_day.mjs';
 import { until } from '../support/until.mjs';
@@ -133,14 +134,11 @@ inEachEngine('the Plan mode', (place) => {
       day = await StrategyDay.open(t, { items, languages: ['ar', 'en'], translations: { عضو: { en: 'members' } } }),
       row = 'strategy:indicator/1';
     await day.holds('v', [{ choice: 'a' }]);
-    await day.desk.act('plan', {
-      base: 0,
-      set: {
-        [`${row}/name`]: 'Sample indicator',
-        [`${row}/unit`]: 'عضو',
-        [`${row}/baseline`]: '1',
-        [`${row}/target`]: '9',
-      },
+    await setPlan(day.desk, {
+      [`${row}/name`]: 'Sample indicator',
+      [`${row}/unit`]: 'عضو',
+      [`${row}/baseline`]: '1',
+      [`${row}/target`]: '9',
     });
     const desk = await editor(t, day);
     await desk.click('[data-act="plan-progress"]');

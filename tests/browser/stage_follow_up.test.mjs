@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { recordProgress } from '../plan/plan_fields.mjs';
 import { hostile, StrategyDay } from '../plan/strategy_day.mjs';
 import { agenda } from './room/agenda.mjs';
 import { isShown, seesElement } from './room/audience.mjs';
@@ -50,7 +51,8 @@ inEachEngine('the projector', (place) => {
     await seesElement(stage, '.chosen-card');
     assert.equal(await isShown(stage, '[data-progress]'), false);
 
-    await update('4-1', { by: '2020-01', status: 'done', news: hostile.markup });
+    await update('4-1', { by: '2020-01' });
+    await recordProgress(day, 'project/tables/1/4-1', { status: 'done', news: hostile.markup });
     assert.ok((await seesElement(stage, '[data-project="4-1"] .project-news')).endsWith(hostile.markup));
     const marks = (id) =>
       stage.page.eval(

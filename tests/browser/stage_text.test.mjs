@@ -99,7 +99,11 @@ inEachEngine('text on the projector', (place) => {
         };
       });
     }
-    await desk.act('merge', { item: 'ideas', options: words.slice(4).map((word) => word.toLowerCase()) });
+    await desk.act('sort', {
+      item: 'ideas',
+      options: words.slice(4).map((word) => word.toLowerCase()),
+      what: { topic: 'alike', new: true },
+    });
     for (const stage of stages) await seesElement(stage, '.card[data-count="8"]');
     const [moved, moved_when_reduced] = await Promise.all(
       stages.map(({ page }) => page.eval(() => !!window.has_moved)),

@@ -110,7 +110,7 @@ TEST_CASE("every method can wait for its options") {
 TEST_CASE("ideas that mean the same are put together; the result stays as it was counted") {
     room w;
     w.acts(deed::open, "ideas");
-    CHECK(problem_of(w.stacks(deed::merge, {"a", "b"})).starts_with("close the vote"));
+    CHECK(problem_of(w.stacks(deed::merge, {"a", "b"})).starts_with("round must be closed"));
     w.casts("ideas", "v1", {{"words", {"مختبر فحص الجلود", "تدريب الشباب"}}});
     w.casts("ideas", "v2", {{"words", {"انشاء مختبر للفحص"}}});
     w.acts(deed::close, "ideas");

@@ -76,8 +76,13 @@ export const serverMessages = () =>
 /** Only the server writes these; they are log entries but not commands. */
 const SERVER_ONLY = ['refused', 'format', 'ask', 'upvote', 'check_in'];
 
+/** Only stored logs have these. */
+const RETIRED = ['plan', 'merge', 'part', 'stands'];
+
 export const commands = () =>
-  find(read('server/record/state/deeds.cpp'), /^ +\{"(\w+)", "/gm).filter((name) => !SERVER_ONLY.includes(name));
+  find(read('server/record/state/deeds.cpp'), /^ +\{"(\w+)", "/gm).filter(
+    (name) => ![...SERVER_ONLY, ...RETIRED].includes(name),
+  );
 
 export const entryTypes = () => [
   ...new Set([...find(read('server/record/state/entry.cpp'), /\btype == "(\w+)"/g), ...SERVER_ONLY]),

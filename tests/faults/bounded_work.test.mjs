@@ -98,14 +98,8 @@ const routesOfWorkshop = {
   delete: [{ again: marks(BODY) }],
   file: [{ passphrase: marks(BODY) }, ...large],
   details: eachAlone(['planned', 'workspace'], marks(BODY)),
-  projects: [
-    { item: 'few', option: 'a', set: { news: marks(BODY) } },
-    { item: 'few', set: { spent: '9'.repeat(BODY) } },
-  ],
-  strategy: [
-    { base: 0, set: { 'strategy:background': marks(BODY) } },
-    { base: 0, set: { [`strategy:${filler(BODY)}`]: '' } },
-  ],
+  projects: large,
+  strategy: large,
   register: registerSets(marks(BODY)).map((set) => ({ base: 0, set })),
   decisions: [{ review: marks(BODY), subject: 'a', check: 'a', accept: true }],
   'watch-links': [{ label: marks(BODY) }, { label: 'Sample', item: marks(BODY) }],
@@ -248,7 +242,7 @@ test('a text beyond its limit is refused with the cause, before it is normalised
     [holder, { type: 'cast', item: 'few', round: 1, ballot: { words: Array(130).fill(marks(480)) } }, /too-long/],
     [holder, { type: 'cast', item: 'secret', round: 1, encrypted: filler(ENCRYPTED_BALLOT + 1) }, /64064 bytes/],
     [facilitator, { type: 'act', do: 'cover', item: 'few', word: marks(11_005), text: 'Reason' }, /11000 bytes/],
-    [facilitator, { type: 'act', do: 'merge', item: 'few', options: ['a', marks(11_005)] }, /11000 bytes/],
+    [facilitator, { type: 'act', do: 'sort', item: 'few', options: ['a', marks(11_005)] }, /11000 bytes/],
   ])
     assert.match(JSON.stringify((await send(hello, input, false)).answer), cause);
 

@@ -219,8 +219,8 @@ private:
 
     void act() {
         static constexpr std::array deeds{"open", "open", "open", "close", "close", "reveal", "hide", "show", "freeze",
-            "thaw", "countdown", "round", "add", "add", "replace", "amend", "remove", "void", "restore", "stands",
-            "agenda", "move", "lock", "unlock", "exclude", "cover", "uncover", "merge", "part", "hands", "format",
+            "thaw", "countdown", "round", "add", "add", "replace", "amend", "remove", "void", "restore", "round",
+            "agenda", "move", "lock", "unlock", "exclude", "cover", "uncover", "sort", "sort", "hands", "format",
             "archive", "unarchive", "unarchive", "project"};
         const std::string item = some_item();
         const json option = chance_.one_of(std::array{"a", "b", "1", "lab", "x"});
@@ -243,7 +243,8 @@ private:
         if (deed == "countdown") asked["then"] = chance_.one_of(std::array{"close", "warn"});
         if ((deed == "exclude" || deed == "lock") && chance_.below(2) == 0) asked["since"] = chance_.below(60);
         if (deed == "cover" || deed == "uncover") asked["word"] = chance_.one_of(std::array{"leather", "wool"});
-        if (deed == "merge" || deed == "part") asked["options"] = some_terms(item, option);
+        if (deed == "sort")
+            asked.update({{"options", some_terms(item, option)}, {"what", {{"topic", "t"}, {"new", true}}}});
         if (deed == "show") asked["view"] = chance_.one_of(std::array{"item", "groups", "join", "plan", "black"});
         say(socket_of(chance_.one_in(10) ? 1 + chance_.below(5) : 0), std::move(asked));
     }
@@ -378,7 +379,8 @@ private:
         if (name == "chart" && item == "two")  // it shares the draw, so that the stored inputs keep their meaning
             asked.update({{"do", "role"}, {"role", questions.size() % 2 == 0 ? "priorities" : "election"}});
         if (name == "revoke" && item == "two")
-            asked.update({{"do", "plan"}, {"base", questions.size()}, {"set", {{"strategy:vision", item + new_id()}}}});
+            asked.update({{"do", "register"}, {"base", questions.size()},
+                {"set", {{"changes", {{{"subject", "strategy"}, {"field", "vision"}, {"value", item + new_id()}}}}}}});
         if (name == "chart")
             asked.update({{"item", item}, {"chart", extras_.one_of(std::array{"bars", "donut", "x"})}});
         if (name == "reset" && !extras_.one_in(3)) return;  // it renames the votes that later steps are about
@@ -398,8 +400,8 @@ private:
             asked.update(extras_.one_in(2) ? json{{"view", "plan"}, {"face", "adopted"}}
                                            : json{{"view", "questions"}, {"question", question}});
         if (name == "project")
-            asked.update({{"item", item}, {"option", extras_.one_of(std::array{"a-1", "1-1"})},
-                {"set", {{"status", "done"}, {"news", "wool"}}}});
+            asked.update(
+                {{"item", item}, {"option", extras_.one_of(std::array{"a-1", "1-1"})}, {"set", {{"step", "wool"}}}});
         say(socket_of(0), std::move(asked));
     }
 

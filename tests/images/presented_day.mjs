@@ -123,7 +123,12 @@ export async function presentedDay(t, with_images = true) {
     { words: ['أسواق التصدير', secrets[3]], categories: ['strengths', 'threats'] },
     { words: ['Cheap imports'], categories: ['threats'] },
   ]);
-  await desk.act('merge', { item: 'swot', options: ['No laboratory', 'No testing lab'] });
+  await desk.act('categorise', { item: 'swot', options: ['No testing lab'], category: 'weaknesses' });
+  await desk.act('sort', {
+    item: 'swot',
+    options: ['No laboratory', 'No testing lab'],
+    what: { topic: 'alike', new: true, category: 'weaknesses' },
+  });
   await desk.act('categorise', { item: 'swot', options: ['أسواق التصدير'], category: 'opportunities' });
   await desk.act('cover', { item: 'swot', word: secrets[3], text: 'Off topic' });
   const options = ['No laboratory', 'Cheap imports'].map((text, i) => ({

@@ -140,13 +140,13 @@ describe('three nodes', () => {
   test('have the same plan fields, and refuse the second of two edits of one field', async () => {
     await workshop();
     const save = ({ ready, workshop: { code, keys } }, value) =>
-      request(ready, `/api/workshops/${code}/strategy`, {
+      request(ready, `/api/workshops/${code}/register`, {
         key: keys.facilitator,
-        body: JSON.stringify({ base: 0, set: { 'strategy:vision': value } }),
+        body: JSON.stringify({ base: 0, set: { changes: [{ subject: 'strategy', field: 'vision', value }] } }),
       });
     assert.equal((await save(nodes[0], 'رؤية')).status, 200);
     assert.equal((await (await save(nodes[1], 'Another')).json()).error.reason, 'overtaken');
-    assert.equal(JSON.parse((await nodes[2].read('strategy')).text).fields['strategy:vision'].value, 'رؤية');
+    assert.equal(JSON.parse((await nodes[2].read('register')).text).strategy.vision, 'رؤية');
   });
 
   test('first look, then answer: a new workshop, the newest ballot and its proof are at every node', async (t) => {
@@ -286,7 +286,6 @@ describe('three nodes', () => {
 
     const desks = await Promise.all(nodes.map((node) => deskAt(t, node)));
     await Promise.all(desks.map((desk) => desk.act('archive')));
-    assert.equal((await entries(nodes[2])).filter(({ type }) => type === 'format').length, 1);
     for (const node of nodes) {
       const answer = await post(node, `/${code}/hello`, { type: 'hello', role: 'voter' }, 'f'.repeat(32));
       assert.equal(answer.reason, 'archived');

@@ -7,6 +7,7 @@ import { projectsOf } from '../../web/shared/projects.js';
 import { stacksOf } from '../../web/shared/stacks.js';
 import { sheetsOf } from '../browser/room/taken_home.mjs';
 import { Facilitator, Voter } from '../support/client.mjs';
+import { setPlan } from './plan_fields.mjs';
 import { StrategyDay, written } from './strategy_day.mjs';
 import { paragraphsOf, unzipped } from './word_file.mjs';
 
@@ -98,13 +99,13 @@ test('every output shows the same corrected, hidden and annulled content, and ch
     }
   }
   assert.deepEqual(await codes(), before);
-  await day.desk.act('plan', { base: 0, set: { 'strategy:chapter/originals': 'on' } });
+  await setPlan(day.desk, { 'strategy:chapter/originals': 'on' });
   const annex = (await wordFile(day))
     .filter(({ under }) => under.startsWith('Annex: original'))
     .map(({ text }) => text);
   assert.ok(annex.includes('A draft') && !annex.includes('Mesurer'), annex.join('|'));
   assert.doesNotMatch((await day.file('log.csv')).toString(), /Mesurer|\u202e/);
-  assert.match((await day.file('log.jsonl')).toString(), /Mesurer[^]*"type":"format","version":3/);
+  assert.match((await day.file('log.jsonl')).toString(), /Mesurer/);
 });
 
 test('merged ideas lead in every output, as they were written, however long they are once normalised', async (t) => {
@@ -116,7 +117,7 @@ test('merged ideas lead in every output, as they were written, however long they
   );
   const { spellings } = resultIn(await welcomeOf(day, 'stage'), 'ideas'),
     terms = same.map((text) => Object.keys(spellings).find((term) => spellings[term] === text));
-  await day.desk.act('merge', { item: 'ideas', options: terms });
+  await day.desk.act('sort', { item: 'ideas', options: terms, what: { topic: 'alike', new: true } });
   const results = [
     resultIn(await welcomeOf(day, 'stage'), 'ideas'),
     resultIn(await welcomeOf(day, 'organiser'), 'ideas'),

@@ -13,6 +13,7 @@ import { need } from '../support/packages.mjs';
 import { runAsync, scratchFolder } from '../support/program.mjs';
 import { Server } from '../support/server.mjs';
 import { serverNow } from '../support/server_clock.mjs';
+import { setPlan } from './plan_fields.mjs';
 import { changesOf, projectsOf, readRegister, record } from './register.mjs';
 import { written } from './strategy_day.mjs';
 import { DAY_MS, news, trackedDay } from './tracked_day.mjs';
@@ -123,19 +124,21 @@ test('a year later, page, report, ZIP, Word file and workbook agree on statuses,
   assert.ok(rowsOf('Timeline')[0][0] - serverNow() > 364 * DAY_MS);
 });
 
-test('the day’s check code still proves the votes, and the recount keeps the group work closed', async () => {
+test('the day’s check code still proves the votes, and only progress in a `project` entry keeps the group work closed', async () => {
   const log = String(await day.file('log.jsonl')),
     file = join(scratchFolder().path, 'log.jsonl');
   writeFileSync(file, log);
   const verified = await runAsync(['verify', file, '--code', check]);
   assert.equal(verified.code, 0, verified.stdout + verified.stderr);
   const entries = log.split('\n').filter((line) => line.includes('"entry":')),
-    more = ['open', 'round'].map((type, i) => JSON.stringify({ entry: entries.length + i + 1, type, item: 'tables' }));
+    refusedOf = (...more) => {
+      const lines = more.map((one, i) => JSON.stringify({ entry: entries.length + i + 1, item: 'tables', ...one }));
+      return replay([...entries, ...lines].join('\n')).refusals.map(({ type }) => type);
+    },
+    stored_progress = { type: 'project', round: 1, option: '1-2', base: 0, set: { status: 'done' } };
   assert.deepEqual(replay(log).refusals, []);
-  assert.deepEqual(
-    replay([...entries, ...more].join('\n')).refusals.map(({ type }) => type),
-    ['open', 'round'],
-  );
+  assert.deepEqual(refusedOf({ type: 'open' }), []);
+  assert.deepEqual(refusedOf(stored_progress, { type: 'open' }, { type: 'round' }), ['open', 'round']);
 });
 
 test('the French plan marks what is not translated, and the Arabic plan keeps its words', async () => {
@@ -156,7 +159,7 @@ test('the French plan marks what is not translated, and the Arabic plan keeps it
 
 test('on request, an annex has every original value beside the present one', async () => {
   assert.deepEqual(await wordTable('fr', 'texte original'), []);
-  await day.desk.act('plan', { base: 0, set: { 'strategy:chapter/originals': 'on' } });
+  await setPlan(day.desk, { 'strategy:chapter/originals': 'on' });
   const rows = (await wordTable('fr', 'texte original')).map((row) => [row[0][0], row[2][0], row[3]?.[0]]),
     { what, lead, sign } = written[1][0];
   assert.deepEqual(

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { slidesText, wordText } from '../documents/office_text.mjs';
+import { objectivesOf, setPlan } from './plan_fields.mjs';
 import { fillPlan, sizedDay } from './sized_day.mjs';
 import { StrategyDay } from './strategy_day.mjs';
 import { unzipped } from './word_file.mjs';
@@ -14,12 +15,12 @@ const strategyOf = async (day, lang = 'en') => plain(wordText(await day.file(`st
 test('an objective opens with its description, a funder is asked once, and five objectives take eleven slides', async (t) => {
   const day = await sizedDay(t, 5);
   await fillPlan(day);
-  const [{ target }] = JSON.parse(await day.running.read('strategy')).objectives[1].projects,
-    funding = { source: 'SAMPLE FUND', amount: '0.5' };
-  await day.desk.act('plan', {
-    base: 0,
-    set: Object.fromEntries(Object.entries(funding).map(([name, value]) => [`${target}:funding/2/${name}`, value])),
-  });
+  const [{ id }] = (await objectivesOf(day.running))[1].projects,
+    funding = { name: 'SAMPLE FUND', amount: '0.5' };
+  await setPlan(
+    day.desk,
+    Object.fromEntries(Object.entries(funding).map(([name, value]) => [`${id}:funding/2/${name}`, value])),
+  );
   const word = await strategyOf(day);
   assert.match(
     word,
@@ -77,8 +78,8 @@ test('the name of a group is translated within a sentence, and later translation
 
 test('a request above one project’s need is stated, so that the totals add up', async (t) => {
   const day = await sizedDay(t, 2),
-    [{ target }] = JSON.parse(await day.running.read('strategy')).objectives[0].projects;
-  await day.desk.act('plan', { base: 0, set: { [`${target}:funding/1/amount`]: '9500' } });
+    [{ id }] = (await objectivesOf(day.running))[0].projects;
+  await setPlan(day.desk, { [`${id}:funding/1/amount`]: '9500' });
   for (const text of [await strategyOf(day), plain(slidesText(await day.file('strategy.pptx?lang=en')))])
     assert.match(text, /from anyone: 9,?000\. Of the money requested, 500 is above/u);
 });

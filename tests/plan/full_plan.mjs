@@ -8,16 +8,16 @@ const indicator = (id, number) => ({
   [`indicator/${id}/target`]: '30',
   [`indicator/${id}/target_date`]: '2029-06',
   [`indicator/${id}/source`]: 'Sample survey',
-  [`indicator/${id}/reading/2027-06`]: '9',
+  [`indicator/${id}/reading/2026-12`]: '9',
 });
 const details = (number) => ({
   description: `Sample description ${number}`,
   risks: `- Sample risk ${number}\n- خطر (عيّنة)`,
   ...indicator(1, number),
 });
-const under = (target, fields) => Object.entries(fields).map(([name, value]) => [`${target}:${name}`, value]);
+const under = (subject, fields) => Object.entries(fields).map(([name, value]) => [`${subject}:${name}`, value]);
 
-/** @param {import('../../web/desk/plan/outline.js').Objective[]} objectives @returns {Record<string, string>} */
+/** @param {import('../../web/shared/register_types.d.ts').Objective[]} objectives @returns {Record<string, string>} */
 export const fullPlan = (objectives) =>
   Object.fromEntries([
     ...under('strategy', {
@@ -28,12 +28,12 @@ export const fullPlan = (objectives) =>
       governance: 'Sample governance',
       ...details(0),
     }),
-    ...objectives.flatMap(({ target, number, projects }) => [
-      ...under(target, details(number)),
+    ...objectives.flatMap(({ id, number, projects }) => [
+      ...under(id, details(number)),
       ...projects.flatMap((project) =>
-        under(project.target, {
+        under(project.id, {
           start: '2027-02',
-          'funding/1/source': 'Sample fund',
+          'funding/1/name': 'Sample fund',
           'funding/1/amount': '5000',
           ...indicator(0, project.number),
         }),

@@ -151,7 +151,7 @@ test('the first step stands, and topics follow edits, hiding and flip charts int
 
   await desk.act('close', { item });
   await desk.act('retitle', { item, what: { topic: 'a', title: 'Testing <b>' } });
-  await desk.act('merge', { item, options: ['Loans', 'Grants'] });
+  await desk.act('sort', { item, options: ['Grants'], what: { topic: 'b' } });
   assert.deepEqual(cardsOf((await recounted(server)).topics), ['Loans: 2', 'Testing <b>: 3']);
   const report = await server.read('report.html?lang=en');
   for (const text of ['Testing &lt;b&gt;', 'a lab', 'On paper', 'organisers’ wording', 'Ideas from flip charts'])

@@ -7,6 +7,7 @@ import { slidesText, wordText, workbookText } from '../documents/office_text.mjs
 import { Facilitator } from '../support/client.mjs';
 import { test } from '../support/long_cases.mjs';
 import { runCommand } from '../support/program.mjs';
+import { recordProgress } from './plan_fields.mjs';
 import { castOf, holdDay, SEEDS } from './seeded_day.mjs';
 
 /** The text of each document, without direction marks and separators of thousands. */
@@ -132,9 +133,9 @@ for (const seed of SEEDS)
     );
 
     // A head count replaces the number everywhere, and a dropped project leaves the total.
-    const [{ item, round, id, base }] = selected;
+    const [{ subject }] = selected;
     await day.desk.act('agenda', { what: { head_count: cast.people + 7 } });
-    await day.desk.act('project', { item, round, option: id, base, set: { status: 'dropped' } });
+    await recordProgress(day, subject, { status: 'dropped' });
     const later = await documentsOf(day),
       { voters, plan } = JSON.parse(await day.file('comparison.json'));
     assertOneValue(later, 'the head count', ATTENDANCE, cast.people + 7, [

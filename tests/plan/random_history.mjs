@@ -6,7 +6,7 @@ import { readJson } from '../support/http.mjs';
 import * as register from './register.mjs';
 import { RegisterModel } from './register_model.mjs';
 
-const { CANDIDATES, changesOf, FIRST_DAY, lastEntry, projectsOf, readRegister, record, SELECTED, SHEETS } = register;
+const { CANDIDATES, changesOf, FIRST_DAY, projectsOf, readRegister, record, SELECTED, SHEETS } = register;
 
 const DAY_MS = 86_400_000;
 const daysAfter = (day, count) => new Date(Date.parse(day) + count * DAY_MS).toISOString().slice(0, 10);
@@ -71,7 +71,7 @@ export class RandomHistory {
     this.#note(await record(this.running, { changes, from, reason: 'Sample reason' }), changes, from);
   }
 
-  async #olderProjectCommand({ position, subject }, set) {
+  async #correctAnswers({ position, subject }, set) {
     const [{ projects }] = (await readJson(this.running, 'projects')).workshops,
       { base } = projects.find((one) => one.subject === subject);
     return (await this.day.desk.act('project', { item: 'tables', option: position, base, set })).entry;
@@ -85,7 +85,7 @@ export class RandomHistory {
   /** Kills the server, and starts it some months later. */
   wait = () => this.day.calendar.turnTo(daysAfter(this.today, 90 + this.random.below(200)), this.day);
 
-  /** A funded project gives way to another, which is taken up. Group work can be reopened only before any progress. */
+  /** A funded project gives way to another, which is taken up. */
   async replaceProject() {
     const sheet = { what: 'Online catalogue', lead: 'Photographers', by: this.#month(), cost: this.#amount() };
     await this.#fund(this.projects.pop(), 'on');
@@ -192,26 +192,9 @@ export class RandomHistory {
         since,
       );
     },
-    olderCorrection: async () => {
+    correctCost: async () => {
       const [project, set] = [this.#written(), { cost: this.#amount() }];
-      this.#note(await this.#olderProjectCommand(project, set), changesOf({ subject: project.subject }, set));
-    },
-    olderUpdate: async () => {
-      const [project, by] = [this.#written(), this.#month()],
-        { subject } = project,
-        progress = { status: this.#status(), spent: this.#amount() },
-        entry = await this.#olderProjectCommand(project, { ...progress, by });
-      this.#note(entry, [...changesOf({ subject, key: this.today }, progress), ...changesOf({ subject }, { by })]);
-    },
-    olderFields: async () => {
-      const [subject, month] = [this.random.of(this.objectives), this.dayFrom().slice(0, 7)],
-        [target, reading] = [0, 1].map(() => String(1 + this.random.below(90))),
-        set = { [`${subject}:indicator/a/target`]: target, [`${subject}:indicator/a/reading/${month}`]: reading },
-        { entry } = await this.day.desk.act('plan', { base: await lastEntry(this.running), set });
-      this.#note(entry, [
-        ...changesOf({ subject, key: '0' }, { target }),
-        ...changesOf({ subject, key: this.model.readingKey(subject, month) }, { reading }),
-      ]);
+      this.#note(await this.#correctAnswers(project, set), changesOf({ subject: project.subject }, set));
     },
     voteAgain: async () => {
       const winners = this.shuffled(CANDIDATES).slice(0, SELECTED.length);
@@ -221,7 +204,7 @@ export class RandomHistory {
     hide: async () => {
       const project = this.#written();
       this.hidden_texts.add(project.lead);
-      await this.#olderProjectCommand(project, { hidden: ['lead'] });
+      await this.#correctAnswers(project, { hidden: ['lead'] });
     },
     withdraw: async () => {
       const kind = this.random.of(['version', 'report']),

@@ -109,5 +109,5 @@ export async function replaceLastProject(day, sheet) {
 export async function voteAgain(day, item, round, winners) {
   await day.desk.act('round', { item });
   await day.holds(item, unanimous(winners), round);
-  return (await day.desk.act('stands', { item, round })).entry;
+  return lastEntry(day.running);
 }

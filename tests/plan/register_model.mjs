@@ -118,12 +118,6 @@ export class RegisterModel {
     ...new Set(this.changes.filter((one) => one.field === field).map(({ subject }) => subject)),
   ];
 
-  /** The key of the reading that the older command replaces: the month's latest. @param {string} subject @param {string} month */
-  readingKey(subject, month) {
-    const readings = this.changes.filter((one) => one.subject === subject && one.field === 'reading');
-    return latestOf(readings, (key) => key.startsWith(month))?.key ?? month;
-  }
-
   /** Every value that was typed for that day, oldest first. @param {string} subject @param {string} day @param {number} entry */
   readingsFor = (subject, day, entry) =>
     this.changes

@@ -7,7 +7,6 @@ import { test } from 'node:test';
 
 import { meetings } from '../documents/all_meetings.mjs';
 import { Calendar } from '../support/calendar.mjs';
-import { readJson } from '../support/http.mjs';
 import { scratchFolder } from '../support/program.mjs';
 import { startProcess } from '../support/server.mjs';
 import { logOf } from '../transfer/workshops.mjs';
@@ -52,11 +51,10 @@ async function assertWhole(workshop) {
       .split('\n')
       .map((line) => JSON.parse(line)),
     [plans, edits] = ['plan', 'project'].map((wanted) => entries.filter(({ type }) => type === wanted)),
-    { fields } = await readJson(workshop, 'strategy'),
     subjectOf = ({ item, round, option }) => `project/${item}/${round}/${option}`;
   assert.deepEqual([register.versions, register.revisions, register.detached], [[], [], []]);
   for (const [key, value] of Object.entries(Object.assign({}, ...plans.map(({ set }) => set))))
-    assert.deepEqual([valueIn(register, key), fields[key].value], [value, value], key);
+    assert.equal(valueIn(register, key), value, key);
   for (const subject of new Set(edits.map(subjectOf)))
     assertEdits(
       projectsOf(register).find(({ id }) => id === subject),

@@ -104,13 +104,13 @@ test('rounds, annulments and tie-breaks are each told with the result before the
   assert.doesNotMatch((await frontOf(day)).html, /Open issues/u);
   await act('void', { text: 'Wrong list' });
   await act('restore');
-  await act('stands', { round: 1 });
+  await act('void', { round: 2, text: 'Wrong again' });
   const expected = [
     /^Round 2 was opened, after 3 people had voted in round 1\. Until then, the vote had adopted “A”\. The check code/u,
     /^The facilitator broke a tie in favour of “C”\. That choice no longer applies\..*tie between “B”, “C”/u,
     /^The facilitator annulled round 2\. The reason given was “Wrong list”\. Until then, the vote had adopted “C”/u,
     /^The facilitator reversed the annulment of round 2\./u,
-    /^The facilitator made round 1 the official one, instead of round 2\..*now adopts “A”\.$/u,
+    /^The facilitator annulled round 2\. The reason given was “Wrong again”\..*now adopts “A”\.$/u,
   ];
   const { events } = await frontOf(day);
   assert.equal(events.length, expected.length);

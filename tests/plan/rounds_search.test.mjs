@@ -22,14 +22,13 @@ const WORKSHOPS_PER_SERVER = 48;
 const WORKSHOPS_AT_ONCE = 8;
 
 /** Equal for states from which the same things can happen. Of a replaced vote, only its existence matters. */
-function keyOf({ state, steps }) {
+function keyOf({ state }) {
   const votes = itemsInOrder(state).filter(({ kind, replaced_by }) => kind === 'vote' && !replaced_by);
   const describe = (vote) => [
     vote.rounds.map((round) => [round.status, round.ballots, round.void !== undefined, round.public, round.official]),
     vote.rounds
       .map(({ round }) => tallyOf(state, vote.id, round)?.result?.decision ?? {})
       .map(({ is, options }) => [is, vote.role === 'priorities' && options?.length]),
-    steps.findLast((step) => step.do === 'stands' && step.item === vote.id)?.round,
     !!vote.replaces,
   ];
   return JSON.stringify([votes.map(describe), state.order.indexOf(state.stage.item), state.stage.round]);

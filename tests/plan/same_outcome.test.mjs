@@ -150,8 +150,7 @@ test('a vote that was reopened or repeated says so wherever its result is', asyn
   assert.equal((await roundFor(day, 'organiser')).reopened, true);
   await day.desk.act('round', { item: 'v' });
   await day.holds('v', choices('bba'), 2);
-  await day.desk.act('stands', { item: 'v', round: 1 });
-  await allSay(day, /Another round had a different outcome\. Round 1 is the official one/u);
+  await allSay(day, /Another round had a different outcome\. Round 2 is the official one/u);
 });
 
 test('raised hands count as voters when no phone is present', async (t) => {

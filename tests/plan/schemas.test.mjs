@@ -10,6 +10,7 @@ import { download, jointReport, serve } from '../documents/outputs.mjs';
 import { archiveOf } from '../documents/recordings.mjs';
 import { scratchFolder } from '../support/program.mjs';
 import { fullPlan } from './full_plan.mjs';
+import { objectivesOf, setPlan } from './plan_fields.mjs';
 import { sampleDay } from './sample_day.mjs';
 import { unzipped } from './word_file.mjs';
 
@@ -36,7 +37,7 @@ test('the Office files are consistent packages of valid parts', async (t) => {
     for (const name of names) packages.push(...packagesOf(await day.file(name)));
   };
   await add('plan.docx?lang=fr', 'slides.pptx?lang=ar', 'votes.xlsx?lang=ar');
-  await day.desk.act('plan', { base: 0, set: fullPlan(JSON.parse(await day.running.read('strategy')).objectives) });
+  await setPlan(day.desk, fullPlan(await objectivesOf(day.running)));
   await add('strategy.docx?lang=ar', 'progress.docx?lang=fr', 'strategy.pptx?lang=ar');
   const reviewed = await serve(t, { archive: archiveOf('reviewed_plan') }, scratch.path),
     reports = [

@@ -1,6 +1,7 @@
 // A finished strategy day of any size, with sample content.
 
 import { fullPlan } from './full_plan.mjs';
+import { objectivesOf, setPlan } from './plan_fields.mjs';
 import { StrategyDay } from './strategy_day.mjs';
 
 const FIELDS_PER_COMMAND = 50;
@@ -40,8 +41,8 @@ export async function sizedDay(
 
 /** @param {StrategyDay} day @param {(field: [string, string], at: number) => boolean} [takes] @returns {Promise<number>} the fields that were set */
 export async function fillPlan(day, takes = () => true) {
-  const fields = Object.entries(fullPlan(JSON.parse(await day.running.read('strategy')).objectives)).filter(takes);
+  const fields = Object.entries(fullPlan(await objectivesOf(day.running))).filter(takes);
   for (let at = 0; at < fields.length; at += FIELDS_PER_COMMAND)
-    await day.desk.act('plan', { base: 0, set: Object.fromEntries(fields.slice(at, at + FIELDS_PER_COMMAND)) });
+    await setPlan(day.desk, Object.fromEntries(fields.slice(at, at + FIELDS_PER_COMMAND)));
   return fields.length;
 }

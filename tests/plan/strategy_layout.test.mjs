@@ -7,6 +7,7 @@ import { slidesText, wordText } from '../documents/office_text.mjs';
 import { Calendar } from '../support/calendar.mjs';
 import { test } from '../support/long_cases.mjs';
 import { wordOf } from './documents.mjs';
+import { objectivesOf, setPlan } from './plan_fields.mjs';
 import { fillPlan, sizedDay } from './sized_day.mjs';
 import { StrategyDay } from './strategy_day.mjs';
 import { unzipped } from './word_file.mjs';
@@ -40,7 +41,7 @@ test('the room chooses a vision, and the profile and the evaluation are printed 
     evaluation.id,
     [5, 4, 4].map((score) => ({ scores: { 1: score, 2: score, 3: score } })),
   );
-  await day.desk.act('plan', { base: 0, set: { 'strategy:vision': 'Typed by the organisers' } });
+  await setPlan(day.desk, { 'strategy:vision': 'Typed by the organisers' });
 
   const lines = await linesOf(day);
   assert.ok(lines.indexOf('Twice the exports') < lines.lastIndexOf('How it was decided'), 'in the summary');
@@ -69,11 +70,8 @@ test('a request names its projects, a percentage has its sign, and the slides ha
   // The funding must be recorded before the date of the progress report.
   const day = await new Calendar(t, '2027-01-02').applyTo(() => sizedDay(t, 2));
   await fillPlan(day, ([key]) => !key.endsWith('/unit'));
-  const [{ target }] = JSON.parse(await day.running.read('strategy')).objectives;
-  await day.desk.act('plan', {
-    base: 0,
-    set: { [`${target}:indicator/1/unit`]: '%', [`${target}:indicator/1/reading/2027-09`]: '1' },
-  });
+  const [{ id }] = await objectivesOf(day.running);
+  await setPlan(day.desk, { [`${id}:indicator/1/unit`]: '%', [`${id}:indicator/1/reading/2027-01`]: '1' });
   const text = (await linesOf(day)).join('\n');
   assert.match(text, /Sample fund: .*10,000 requested for projects 1\.1 “Sample project”, 2\.1 “Sample project”/u);
   assert.match(text, /from 2% to 30% by June 2029/u);
@@ -89,7 +87,7 @@ test('a strategy without group work does not speak of projects', async (t) => {
     items = [{ id: 'v', kind: 'vote', title: 'Sample', method: 'plurality', role: 'priorities', options }],
     day = await StrategyDay.open(t, { items });
   await day.holds('v', [{ choice: 'a' }]);
-  await day.desk.act('plan', { base: 0, set: { 'strategy:indicator/1/name': 'Sample indicator' } });
+  await setPlan(day.desk, { 'strategy:indicator/1/name': 'Sample indicator' });
   const lines = await linesOf(day);
   assert.ok(lines.some((line) => line.startsWith('The objectives come from the workshop.')));
   assert.deepEqual(

@@ -1,6 +1,8 @@
 // A strategy day whose plan is corrected and translated the next morning, and whose progress is then recorded.
 
+import { readJson } from '../support/http.mjs';
 import { serverNow } from '../support/server_clock.mjs';
+import { recordProgress, setPlan } from './plan_fields.mjs';
 import { StrategyDay } from './strategy_day.mjs';
 
 export const DAY_MS = 86_400_000;
@@ -24,10 +26,13 @@ export async function trackedDay(t, beforeProgress) {
   await edit('4-1', { by: inDays(100) });
   await edit('2-1', { by: inDays(376) });
   await beforeProgress?.(day);
-  await edit('1-1', { status: 'in-progress' });
-  await edit('1-1', { status: 'done', news: news.first });
-  await edit('1-1', { news: { fr: news.french } });
-  await edit('4-1', { status: 'in-progress', news: news.other });
-  await edit('2-1', { status: 'not-started' });
+  const [first, second, fourth] = ['1-1', '2-1', '4-1'].map((position) => `project/tables/1/${position}`),
+    { today } = await readJson(day.running, 'register'),
+    yesterday = new Date(Date.parse(today) - DAY_MS).toISOString().slice(0, 10);
+  await setPlan(day.desk, { [`${first}:status/${yesterday}`]: 'in-progress' });
+  await recordProgress(day, first, { status: 'done', news: news.first });
+  await setPlan(day.desk, { [`${first}:news_translation/${today}/fr`]: news.french });
+  await recordProgress(day, fourth, { status: 'in-progress', news: news.other });
+  await recordProgress(day, second, { status: 'not-started' });
   return { day, check };
 }

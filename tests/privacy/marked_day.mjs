@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 
+import { planChanges } from '../plan/plan_fields.mjs';
 import { changesOf } from '../plan/register.mjs';
 import { agendaOf, poll } from '../support/agenda.mjs';
 
@@ -196,15 +197,15 @@ export class MarkedDay {
 
   async #writePlan() {
     const draft = { 'strategy:background': this.#mark('earlier draft', 'signed log') },
-      { entry } = await this.act('plan', { base: 0, set: draft }),
+      { entry } = await this.act('register', { base: 0, set: planChanges(draft) }),
       fields = [
         ...['vision', 'background', 'governance', 'risks', 'indicator/1/name'].map((name) => `strategy:${name}`),
         'objective/priorities/b:description',
-        'project/tables/1/1-2:funding/1/source',
+        'project/tables/1/1-2:funding/1/name',
       ],
       set = Object.fromEntries(fields.map((field) => [field, this.#mark(`plan ${field}`, 'organisers')]));
     set['project/tables/1/1-2:funding/1/amount'] = this.#markNumber('plan amount', 'organisers', '7351942');
-    await this.act('plan', { base: entry, set });
+    await this.act('register', { base: entry, set: planChanges(set) });
   }
 
   async #revisePlan() {

@@ -5,6 +5,7 @@ import { test } from 'node:test';
 
 import { declaredAudiences } from '../../web/build/download_audiences.mjs';
 import { AUDIENCES } from '../../web/records/download_audiences.js';
+import { setPlan } from '../plan/plan_fields.mjs';
 import { unzipped } from '../plan/word_file.mjs';
 import { call } from '../support/http.mjs';
 import { Server } from '../support/server.mjs';
@@ -168,7 +169,7 @@ for (const has_cards of [false, true])
     });
 
     await t.test('the report has what the organisers added once they publish it', async () => {
-      await day.act('plan', { base: 0, set: { 'strategy:published': 'on' } });
+      await setPlan(day, { 'strategy:published': 'on' });
       assert.ok(kindsIn(day, (await get('report.html')).text).includes('plan strategy:background'));
     });
   });

@@ -7,6 +7,7 @@ import { verify } from '../../web/recount/verify.js';
 import { named } from '../browser/room/taken_home.mjs';
 import { readCsv } from '../browser/room/recount.mjs';
 import { wordText } from '../documents/office_text.mjs';
+import { setPlan } from '../plan/plan_fields.mjs';
 import { changesOf, record } from '../plan/register.mjs';
 import { agendaOf, poll } from '../support/agenda.mjs';
 import { connect, Facilitator } from '../support/client.mjs';
@@ -107,7 +108,7 @@ test('only the organisers get a sensitive total, also as a baseline', async (t) 
     row = 'strategy:indicator/a',
     sums = /\b(?:487,?063|40,?588)\b/;
   const set = { 'strategy:published': 'on', [`${row}/name`]: 'Jobs', [`${row}/baseline`]: '487063' };
-  let { entry: base } = await desk.act('plan', { base: 0, set });
+  let { entry: base } = await setPlan(desk, set);
   await desk.act('show', { view: 'plan' });
   await desk.act('show', { item: 'staff', view: 'item', face: 'explained' });
   const tallies = [projector.connection, voters[0]].map((line) =>
@@ -126,7 +127,7 @@ test('only the organisers get a sensitive total, also as a baseline', async (t) 
   assert.match(await server.read('strategy.html?lang=en'), /487,063.{0,30}do not publish/);
 
   for (const [baseline, is_withheld] of Object.entries({ 500000: true, 490: true, 520: false, 300000: false })) {
-    ({ entry: base } = await desk.act('plan', { base, set: { [`${row}/baseline`]: baseline } }));
+    ({ entry: base } = await setPlan(desk, { [`${row}/baseline`]: baseline }, base));
     const page = await server.get(`/plan/${server.code}?lang=en`);
     assert.equal(/Withheld to protect/.test(page), is_withheld, baseline);
   }
@@ -172,7 +173,7 @@ for (const secrecy of ['pseudonymous', 'secret'])
     const { check, notices, limits } = await publicRound();
     assert.deepEqual([check, limits], [before.check, undefined]);
     assert.deepEqual(notices, [{ kind: 'typing-errors', message: { say: 'notice_typing_errors', n: 1 } }]);
-    assert.match(await server.log('jsonl'), /"version":8\}\n[^\n]*"type":"limit"/);
+    assert.match(await server.log('jsonl'), /"type":"limit"/);
     assert.match(await server.log('csv'), /,invalid,.*= 599123/);
     const rows = named(readCsv(await server.read('votes.csv?lang=en'))).filter(({ type }) => type === 'ballot');
     assert.deepEqual(

@@ -51,10 +51,9 @@ const NEVER_SUCCEED = {
   change_keys: 'would lock the audiences out, and answers {}',
   revoke_assistant_link: 'would lock the assistant out, and answers {}',
   replace_agenda: 'is refused once someone has joined',
-  update_strategy: 'answers only with a receipt; the day runs the same command on a socket',
   update_register: 'answers only with a receipt; the day runs the same command on a socket',
   record_decision: 'needs a review, and answers only with a receipt',
-  update_project: 'needs projects, which the cases for staff do not have, and answers only with a receipt',
+  retired_plan_route: 'answers 410',
 };
 
 /** Whether some audience must get a successful answer, which shows that the request was a meaningful one. @param {Route} route */

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 
 import { hashOf, imageOf, jpeg } from '../images/jpeg.mjs';
+import { planChanges } from '../plan/plan_fields.mjs';
 
 /** @typedef {import('./world.mjs').World} World */
 /**
@@ -344,10 +345,13 @@ export class WorkshopDay {
     await this.#must({ do: 'close', item });
     const order = this.#shuffled([0, 1, 2]);
     await this.#must((world) => ({
-      do: 'merge',
+      do: 'sort',
       item,
+      what: { topic: 'alike', new: true },
       options: order.map((at) => ['idea 0', 'idea 1', rude(world)][at]),
     }));
+    // The room hears of sorting a moment after the receipt, and must do so before the next command in both worlds.
+    await this.twins.both(({ desk }) => desk.waitFor('the change of the sorting', (message) => message.do === 'sort'));
     const carried = (world) => [{ id: 'one', text: 'Sample', from: from(item, rude(world)) }, options[0]];
     await this.#must((world) => ({
       do: 'add',
@@ -424,9 +428,11 @@ export class WorkshopDay {
   async #draftPlan() {
     const fields = ['vision', 'background', 'risks', 'indicator/1/name'];
     await this.#must((world) => ({
-      do: 'plan',
+      do: 'register',
       base: 0,
-      set: Object.fromEntries(fields.map((name) => [`strategy:${name}`, this.#text('plan drafts', world, name)])),
+      set: planChanges(
+        Object.fromEntries(fields.map((name) => [`strategy:${name}`, this.#text('plan drafts', world, name)])),
+      ),
     }));
     await this.#must((world) => {
       const [value, reason] = ['note', 'reason'].map((name) => this.#text('plan drafts', world, name)),
@@ -463,7 +469,6 @@ export class WorkshopDay {
           { do: 'show', view: of(['join', 'black', 'questions']) },
           { do: 'show', face: of(['table', 'working', 'explained']) },
           { do: of(['freeze', 'thaw']) },
-          { do: 'stands', item, round },
           { do: 'amend', item, text: `Sample title ${below(9)}` },
           { do: 'void', item: 'priorities', round: 1, option: of(OPTIONS), text: 'Sample reason' },
           { do: 'move', item },

@@ -6,6 +6,7 @@ import { randomUUID } from 'node:crypto';
 
 import { assertServes, upload } from '../images/client.mjs';
 import { imageOf, jpeg } from '../images/jpeg.mjs';
+import { planChanges } from '../plan/plan_fields.mjs';
 import { call, create } from '../support/http.mjs';
 import { agendaOf, closedRounds, connect, text, vote } from './client.mjs';
 
@@ -63,7 +64,12 @@ export async function runDay(ready) {
     await desk.act('close', item);
   }
   await desk.act('categorise', 'ideas', { options: ['تدريب'], category: 'threats' });
-  await desk.act('project', 'tables', { option: '1-1', set: { lead: 'Sample lead', status: 'done', news: 'Opened' } });
+  await desk.act('project', 'tables', { option: '1-1', set: { lead: 'Sample lead' } });
+  const set = planChanges({
+    'project/tables/1/1-1:status/2026-06-30': 'done',
+    'project/tables/1/1-1:news/2026-06-30': 'Opened',
+  });
+  await desk.act('register', undefined, { set });
   return { workshop, desk, token, question };
 }
 

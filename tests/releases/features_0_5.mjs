@@ -4,6 +4,7 @@
 
 import assert from 'node:assert/strict';
 
+import { planChanges } from '../plan/plan_fields.mjs';
 import { admin, call, create } from '../support/http.mjs';
 import { agendaOf, closedRounds, connect, vote } from './client.mjs';
 import { facilitate, join, read } from './features.mjs';
@@ -65,7 +66,7 @@ export async function runMeeting(ready) {
     },
   });
   await hold('tables', [{ table: '1', after: 0, sheets: [{ what: 'Open a lab', cost: '1200' }] }]);
-  await desk.act('project', 'tables', { option: '1-1', set: { spent: '300' } });
+  await desk.act('register', undefined, { set: planChanges({ 'project/tables/1/1-1:spent/2026-06-30': '300' }) });
   await desk.act('agenda', undefined, { what: { translations: { ışık: { en: 'light' } } } });
 
   const { token } = await api(ready, `workshops/${workshop.code}/watch-links`, { label: 'Sample room' }),

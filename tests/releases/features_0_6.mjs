@@ -4,6 +4,7 @@
 
 import assert from 'node:assert/strict';
 
+import { objectivesOf, planChanges } from '../plan/plan_fields.mjs';
 import { connect } from '../support/client.mjs';
 import { admin, call, create, request } from '../support/http.mjs';
 import { until } from '../support/until.mjs';
@@ -62,28 +63,23 @@ async function cutOffParticipant(ready, workshop, desk) {
 }
 
 async function writePlan(workshop, desk) {
-  const [{ target, projects }] = (await read(workshop, 'strategy')).objectives;
-  await desk.act('plan', undefined, {
-    set: under('strategy', { vision: 'Sample vision', language: 'en', start: '2027', 'chapter/signatures': 'off' }),
-  });
-  const response = await call(workshop, 'strategy', {
-    base: (await read(workshop, 'strategy')).entry,
-    set: {
-      ...under(target, {
+  const [{ id, projects }] = await objectivesOf(workshop),
+    set = planChanges({
+      ...under('strategy', { vision: 'Sample vision', language: 'en', start: '2027', 'chapter/signatures': 'off' }),
+      ...under(id, {
         'indicator/1/name': 'Sample indicator',
         'indicator/1/baseline': '10',
         'indicator/1/target': '20',
-        'indicator/1/reading/2027-06': '12.5',
+        'indicator/1/reading/2026-06': '12.5',
       }),
-      ...under(projects[0].target, {
+      ...under(projects[0].id, {
         risks: 'Sample risk',
-        'funding/1/source': 'Sample fund',
+        'funding/1/name': 'Sample fund',
         'funding/1/amount': '40.5',
-        'funding/1/status': 'committed',
+        'funding/1/committed': 'on',
       }),
-    },
-  });
-  assert.equal((await response.json()).type, 'receipt');
+    });
+  await desk.act('register', undefined, { set });
 }
 
 /** Five people choose option a as their priority, write one project for it and fund another. */
@@ -152,13 +148,31 @@ const noticesOf = (items) =>
     }),
   );
 
+/** A field of the register with the key and value that the recordings have. */
+function asRecorded({ subject, indicator, funding, field, key, value }) {
+  if (field === 'committed')
+    return [`${subject}:funding/${funding}/status`, value === 'on' ? 'committed' : 'requested'];
+  if (funding) return [`${subject}:funding/${funding}/${field === 'name' ? 'source' : field}`, value];
+  const path = [indicator && `indicator/${indicator}`, field, field !== 'target' && key].filter(Boolean);
+  return [`${subject}:${path.join('/')}`, value];
+}
+
+/** In lowest terms, such as "81/2". @param {number} hundredths */
+function fractionOf(hundredths) {
+  const divisor = [100, 50, 25, 20, 10, 5, 4, 2, 1].find((one) => hundredths % one === 0);
+  return `${hundredths / divisor}/${100 / divisor}`;
+}
+
 async function strategyOf(workshop) {
-  const { fields, progress, funding, objectives } = await read(workshop, 'strategy');
+  const { fields, totals } = await read(workshop, 'register'),
+    objectives = await objectivesOf(workshop),
+    progressOf = ({ id, indicators }) =>
+      indicators.map((one) => [`${id}:indicator/${one.id}`, fractionOf(Number(one.assessment.percent))]);
   return {
-    fields: Object.fromEntries(Object.entries(fields).map(([key, { value }]) => [key, value])),
-    progress,
-    committed: funding.committed,
-    objectives: objectives.map(({ target, projects }) => [target, projects.map((project) => project.target)]),
+    fields: Object.fromEntries(fields.map(asRecorded)),
+    progress: Object.fromEntries(objectives.flatMap(progressOf)),
+    committed: fractionOf(100 * totals.funding.committed),
+    objectives: objectives.map(({ id, projects }) => [id, projects.map((project) => project.id)]),
   };
 }
 

@@ -42,20 +42,18 @@ TEST_CASE("a ballot must name a known category for each text") {
     CHECK(vote(room, phone(room, 1), "swot", json::object())["type"] == "receipt");
 }
 
-TEST_CASE("moving, merging and hiding change where ideas are shown, and no check code") {
+TEST_CASE("moving, sorting and hiding change where ideas are shown, and no check code") {
     swot room;
     room.write(1, {"a", "b", "c"}, {"s", "w", "t"});
     CHECK(room.run({{"do", "categorise"}, {"options", json::array({"C"})}, {"category", "s"}})["type"] == "receipt");
     room.run({{"do", "close"}});
     const std::string check = room.hall.state().find("swot")->now().check;
-    room.run({{"do", "merge"}, {"options", json::array({"a", "b"})}});
-    CHECK(room.result()["categories"] == json::parse(R"({"a":["s"],"b":["s"],"c":["s"]})"));
-    room.run({{"do", "part"}, {"options", json::array({"b"})}});
-    CHECK(room.result()["categories"]["b"] == json::array({"w"}));
-    room.run({{"do", "merge"}, {"options", json::array({"a", "b"})}});
-    room.run({{"do", "categorise"}, {"options", json::array({"b"})}, {"category", "t"}});
-    room.run({{"do", "cover"}, {"word", "c"}, {"text", "Off topic"}});
-    CHECK(room.result()["categories"] == json::parse(R"({"a":["t"],"b":["t"]})"));
+    room.run(R"({"do":"sort","options":["a","c"],"what":{"topic":"one","new":true,"category":"s"}})"_json);
+    CHECK(room.result()["categories"] == json::parse(R"({"a":["s"],"b":["w"],"c":["s"]})"));
+    CHECK(room.run(R"({"do":"sort","options":["b"],"what":{"topic":"one"}})"_json)["reason"] == "bad-act");
+    room.run({{"do", "categorise"}, {"options", json::array({"c"})}, {"category", "t"}});
+    room.run({{"do", "cover"}, {"word", "b"}, {"text", "Off topic"}});
+    CHECK(room.result()["categories"] == json::parse(R"({"a":["t"],"c":["t"]})"));
     CHECK(room.run({{"do", "categorise"}, {"options", json::array({"a"})}, {"category", "x"}})["reason"] == "bad-act");
     CHECK(room.run({{"do", "categorise"}, {"options", json::array({"z"})}, {"category", "s"}})["reason"] == "bad-act");
     CHECK(room.hall.state().find("swot")->now().check == check);

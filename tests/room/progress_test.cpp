@@ -1,3 +1,4 @@
+// Replays the `status` and `news` that `project` entries have in stored logs.
 #include "tests/room/commands.hpp"
 
 #include <sawt/audit.hpp>
@@ -18,11 +19,24 @@ struct follow_up : bench {
     }
 
     void close() { must_run(*this, desk, {{"do", "close"}, {"item", "t"}}); }
-    json update(const char* set, const char* project = "1-1") {
+    std::string update(const char* set, const char* project = "1-1") {
         const auto& edits = hall.state().find("t")->now().edits;
-        const entry_number base = edits.contains(project) ? edits.at(project).entry : 0;
-        return command(*this, desk,
-            {{"do", "project"}, {"item", "t"}, {"option", project}, {"base", base}, {"set", json::parse(set)}});
+        return update_after(edits.contains(project) ? edits.at(project).entry : 0, set, project);
+    }
+    // Returns the reason for which replay refuses the entry, or "".
+    std::string update_after(entry_number base, const char* set, const char* project) {
+        act entry;
+        entry.what = deed::project;
+        entry.id = "update-" + std::to_string(hall.state().last());
+        entry.item = "t";
+        entry.round = 1;
+        entry.option = project;
+        entry.base = base;
+        entry.set = json::parse(set).dump();
+        const auto logged = log::keyed(entry);
+        hall.follow(log->append(std::vector{log::proposal{"482913", whole_minute(now / 1000), logged}}).value(), now);
+        const auto why = hall.state().answered(logged->once()).value().refused;
+        return why ? std::string(to_text(why->why)) : "";
     }
     plan_project lab() const { return plan_of(hall.state()).objectives.at(0).projects.at(0); }
 
@@ -50,7 +64,6 @@ TEST_CASE("a year later, updates make a timeline, and the day's check code still
             {"translations", {{"en", "Work began"}}}});
     CHECK(plan.dump().find("A mistake") == std::string::npos);
     CHECK(room.last(room.desk, "projects")["projects"]["1-1"]["timeline"] == lab["timeline"]);
-    CHECK(room.hall.state().log_format() == 4);
 
     audit check({{}, {}, {room.hall.state().find("t")->now().check}});
     for (const std::string& line : room.lines()) check.add(line);
@@ -72,22 +85,20 @@ TEST_CASE("a project is overdue after its month, unless it is done or dropped") 
 
 TEST_CASE("bad or stale updates are refused, and group work with progress cannot be opened again") {
     follow_up room;
-    CHECK(room.update(R"({"status":"done"})")["reason"] == "bad-act");
+    CHECK(room.update(R"({"status":"done"})") == "bad-act");
     room.close();
     for (const char* set : {R"({"status":"late"})", R"({"status":null})", R"({"news":" "})", R"({"news":3})",
              R"({"news":null})", R"({"news":{"en":"Nothing to translate"}})"})
-        CHECK(room.update(set)["reason"] == "bad-act");
-    CHECK(room.update(json{{"news", std::string(721, 'x')}}.dump().c_str())["reason"] == "bad-act");
-    CHECK(room.update(R"({"status":"done"})", "1-3")["reason"] == "bad-act");
+        CHECK(room.update(set) == "bad-act");
+    CHECK(room.update(json{{"news", std::string(721, 'x')}}.dump().c_str()) == "bad-act");
+    CHECK(room.update(R"({"status":"done"})", "1-3") == "bad-act");
     room.update(R"({"hidden":true})", "1-2");
-    CHECK(room.update(R"({"status":"done"})", "1-2")["reason"] == "bad-act");
+    CHECK(room.update(R"({"status":"done"})", "1-2") == "bad-act");
     CHECK_FALSE(plan_of(room.hall.state()).is_tracked);
 
-    CHECK(room.update(R"({"news":"First"})")["type"] == "receipt");
-    CHECK(room.update(R"({"news":{"fr":"Pas une langue de l'atelier"}})")["reason"] == "bad-act");
-    CHECK(command(room, room.desk,
-              {{"do", "project"}, {"item", "t"}, {"option", "1-1"}, {"base", 0},
-                  {"set", {{"status", "done"}}}})["reason"] == "overtaken");
+    CHECK(room.update(R"({"news":"First"})").empty());
+    CHECK(room.update(R"({"news":{"fr":"Pas une langue de l'atelier"}})") == "bad-act");
+    CHECK(room.update_after(0, R"({"status":"done"})", "1-1") == "overtaken");
     for (const char* name : {"open", "round"})
         CHECK(command(room, room.desk, {{"do", name}, {"item", "t"}})["detail"] == "progress-recorded");
 }

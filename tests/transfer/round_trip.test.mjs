@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { checkReceipt } from '../../web/phone/receipts/proof.js';
 import { assertServes, upload } from '../images/client.mjs';
 import { jpeg } from '../images/jpeg.mjs';
+import { recordProgress } from '../plan/plan_fields.mjs';
 import { vote } from '../releases/client.mjs';
 import { connect, Facilitator } from '../support/client.mjs';
 import { admin, call, create, outcome, readJson } from '../support/http.mjs';
@@ -102,11 +103,9 @@ test('a workshop is prepared at A, held at B with the cards of A, and tracked at
   // Anyone can get an ordinary checkpoint, so it does not vouch for a new key.
   const transfers = [{ key: key_b, note: await (await call(hall, 'checkpoint')).text() }];
   assert.equal((await checkOnOtherPhone(office, receipts.priorities, { 'transfers?': { transfers } })).why, 'key');
-  await office_desk.act('project', {
-    item: 'tables',
-    option: '1-1',
-    base: 0,
-    set: { status: 'in-progress', news: 'وصل الجهاز' },
+  await recordProgress({ running: office, desk: office_desk }, 'project/tables/1/1-1', {
+    status: 'in-progress',
+    news: 'وصل الجهاز',
   });
   assert.match(await (await call(office, 'report.html')).text(), /وصل الجهاز/);
   assert.ok((await assertVerifies(office)).entries > held.entries);

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { wordText } from '../documents/office_text.mjs';
+import { changesOf, record } from '../plan/register.mjs';
 import { StrategyDay } from '../plan/strategy_day.mjs';
 import { poll } from '../support/agenda.mjs';
 import { connect, Facilitator } from '../support/client.mjs';
@@ -32,8 +33,12 @@ test('the projects list has what each link may see, also after a restart, and ta
     workshop = await heldWorkshop(manager, 'Leather');
   await heldWorkshop(using(ready, stone.manager), 'Stone', { money: 'USD', reveal: false });
   await holdClusterDay(await create(manager, { copy: workshop.code, as: 'same-group', rehearsal: true }));
-  const update = (set, base = 0) =>
-    admin(manager, `workshops/${workshop.code}/projects`, { item: 'groups', option: '1-1', base, set });
+  const [{ subject }] = (await readJson(workshop, 'projects')).workshops[0].projects,
+    update = (values) =>
+      admin(manager, `workshops/${workshop.code}/register`, {
+        base: 0,
+        set: { changes: changesOf({ subject, key: '2026-01-15' }, values) },
+      });
   for (const spent of ['-1', '1.5', 'many']) assert.ok((await update({ spent })).status >= 400, spent);
   assert.equal((await update({ status: 'in-progress', spent: '12000', news: 'Ordered' })).status, 200);
   assert.equal((await update({ spent: '1' })).status, 409, 'based on the project as it was before');
@@ -110,24 +115,23 @@ test('a deadline that is moved stays in the adopted plan, and one that is correc
   t.after(() => desk.close());
   await desk.act('show', { view: 'plan' });
   let base = 0;
-  async function deadlinesAfter(set) {
-    base = (await desk.act('project', { item: 'groups', option: '1-1', base, set })).entry;
+  async function deadlines() {
     const [{ by, adopted_by }] = (await readJson(workshop, 'projects')).workshops[0].projects,
       adopted = await (await request(ready, `/plan/${workshop.code}?lang=en&as=adopted`)).text();
     return [by, adopted_by, ...new Set(adopted.match(/(?<!In the workshop: )[A-Z][a-z]+ 203\d/g))];
   }
-  assert.deepEqual(await deadlinesAfter({ by: '2031-11' }), ['2031-11', undefined, 'November 2031']);
-  assert.deepEqual(await deadlinesAfter({ by: '2032-04', status: 'in-progress' }), [
-    '2032-04',
-    '2031-11',
-    'November 2031',
-  ]);
-  assert.deepEqual(await deadlinesAfter({ by: '2032-06', status: 'in-progress' }), [
-    '2032-06',
-    '2031-11',
-    'November 2031',
-  ]);
-  assert.deepEqual(await deadlinesAfter({ hidden: ['by'] }), [undefined, undefined]);
+  async function corrected(set) {
+    base = (await desk.act('project', { item: 'groups', option: '1-1', base, set })).entry;
+    return deadlines();
+  }
+  async function movedTo(by) {
+    await record(workshop, { changes: changesOf({ subject: 'project/groups/1/1-1' }, { by }), reason: 'Sample delay' });
+    return deadlines();
+  }
+  assert.deepEqual(await corrected({ hidden: ['by'] }), [undefined, undefined]);
+  assert.deepEqual(await corrected({ by: '2031-11', hidden: [] }), ['2031-11', undefined, 'November 2031']);
+  await record(workshop, { approve: { number: 1, body: 'Sample board', date: '2026-01-15' } });
+  for (const by of ['2032-04', '2032-06']) assert.deepEqual(await movedTo(by), [by, '2031-11', 'November 2031']);
 });
 
 test('only a copy for the same group has the participant list, on new cards', async (t) => {

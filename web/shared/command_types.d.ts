@@ -18,7 +18,6 @@ interface CommandMembers {
   remove: 'item';
   void: 'item' | 'round' | 'option' | 'text' | 'then' | 'what';
   restore: 'item' | 'round' | 'option';
-  stands: 'item' | 'round';
   agenda: 'what';
   move: 'item' | 'after';
   lock: 'since';
@@ -26,8 +25,6 @@ interface CommandMembers {
   exclude: 'item' | 'round' | 'since';
   cover: 'item' | 'word' | 'text' | 'mode';
   uncover: 'item' | 'word';
-  merge: 'item' | 'round' | 'options';
-  part: 'item' | 'round' | 'options';
   hands: 'item' | 'option' | 'count' | 'mode';
   archive: never;
   unarchive: never;
@@ -43,7 +40,6 @@ interface CommandMembers {
   reset: never;
   update: 'item' | 'what';
   role: 'item' | 'role' | 'option';
-  plan: 'base' | 'set';
   limit: 'item' | 'round' | 'min' | 'max';
   register: 'base' | 'set';
   sort: 'item' | 'round' | 'options' | 'what';

@@ -54,8 +54,8 @@ bool is_priority_annulled(const workshop& state, const option& theme) {
 
 std::optional<refusal> check_news(
     const nlohmann::json& news, const std::vector<project_update>& timeline, const agenda& plan) {
-    refusal too_long = refuse_command(
-        "news-too-long", "set.news must have texts of at most " + std::to_string(project_edit_bytes_max) + " bytes");
+    refusal too_long =
+        malformed_command("set.news must have texts of at most " + std::to_string(project_edit_bytes_max) + " bytes");
     if (news.is_string()) {
         if (!fits_news(news)) return too_long;
         return has_words(news) ? std::nullopt
@@ -64,7 +64,7 @@ std::optional<refusal> check_news(
     if (!news.is_null() && !news.is_object())
         return malformed_command("set.news must be a text, translations, or null");
     if (latest_news(timeline) == timeline.rend())
-        return refuse_command("no-news", "the project has no news to translate or withdraw");
+        return malformed_command("set.news needs earlier news to translate or withdraw");
     for (const auto& [code, text] : news.items()) {
         if (std::find(plan.languages.begin(), plan.languages.end(), code) == plan.languages.end())
             return refuse_command("no-such-language", "set.news has a language that the workshop does not have");
@@ -88,12 +88,12 @@ bool edits_answers(const nlohmann::json& set) {
 std::optional<refusal> check_progress(const workshop& state, const item_state& it, const vote_round& round,
     const std::string& project, const nlohmann::json& set) {
     if (round.status != item_status::closed || it.now().status == item_status::open)
-        return refuse_command("close-before-progress", "close the group work before you record progress");
+        return malformed_command("round must be closed");
     if (shown_answers(round, project, written_projects(round)[project]).empty())
         return refuse_command("no-such-project", "the project is empty, hidden or annulled");
     for (const option& theme : it.plan.options)
         if (theme.id == table_of_project(project) && is_priority_annulled(state, theme))
-            return refuse_command("priority-annulled", "the project's priority is annulled");
+            return malformed_command("option must be a project whose priority is not annulled");
     if (set.contains("status") && !status_named(set["status"]))
         return malformed_command("set.status must be not-started, in-progress, done or dropped");
     if (set.contains("spent") && !set["spent"].is_null() && !amount_spent(set["spent"]))

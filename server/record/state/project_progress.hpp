@@ -1,4 +1,4 @@
-// The `status` and `news` of the `project` command: what became of a project after the workshop. Pure functions.
+// The `status`, `news` and `spent` of `project` entries in stored logs: what became of a project. Pure functions.
 #pragma once
 
 #include <sawt/workshop.hpp>
@@ -7,7 +7,7 @@
 
 namespace sawt {
 
-// Whether a command's `set` has either member.
+// Whether a command's `set` has one of those members.
 bool sets_progress(const nlohmann::json& set);
 
 // Whether it has any other member.

@@ -127,13 +127,12 @@ std::optional<refusal> objection_to_annulment(const act& done, const item_state&
 
 std::optional<refusal> objection_to_standing(const item_state& it, const vote_round* round) {
     if (round == nullptr) return refuse_command("no-such-round", "the item has no such round");
-    if (round->status != item_status::closed)
-        return refuse_command("official-round-open", "only a closed round can be the official round");
-    if (!round->annulled.empty()) return refuse_command("official-round-annulled", "the round is annulled");
+    if (round->status != item_status::closed) return malformed_command("round must be closed");
+    if (!round->annulled.empty()) return malformed_command("round must not be annulled");
     if (round->box->cast().counted() == 0 && round->flip_chart.empty())
-        return refuse_command("official-round-empty", "the round has no counted ballot");
+        return malformed_command("round must have a counted ballot");
     return it.standing() == round && it.named != 0
-        ? std::optional(refuse_command("already-official", "it is already the official round"))
+        ? std::optional(malformed_command("round must not be the official one already"))
         : std::nullopt;
 }
 
@@ -277,7 +276,7 @@ std::optional<refusal> objection_to_stacking(const act& done, const item_state& 
         if (it.is_hidden(*round))
             return refuse_command("secret-until-closed", "a secret vote shows nothing before it is closed");
     } else if (round->status != item_status::closed) {
-        return refuse_command("close-before-merge", "close the vote before you merge ideas");
+        return malformed_command("round must be closed");
     }
     if (done.texts.size() > texts_max)
         return refuse_command("too-many-ideas", "options must be at most " + std::to_string(texts_max) + " texts");
@@ -290,7 +289,7 @@ std::optional<refusal> objection_to_stacking(const act& done, const item_state& 
         terms.insert(std::move(term));
     }
     if (done.what == deed::merge && terms.size() < 2)
-        return refuse_command("merge-needs-two", "merge needs at least two different texts");
+        return malformed_command("merge needs at least two different texts");
     return terms.empty() ? std::optional(malformed_command(std::string(to_text(done.what)) + " needs a text"))
                          : std::nullopt;
 }

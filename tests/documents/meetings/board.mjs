@@ -1,4 +1,5 @@
 // A board of five with weighted votes. Each comment says what the documents must state about the motion below it.
+// Keep its recording, which tests the replay of the retired command `stands`. This script no longer runs.
 
 import { choices, groupsOf, motion, start, text } from './parts.mjs';
 

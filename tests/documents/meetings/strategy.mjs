@@ -1,5 +1,6 @@
 // An ordinary strategy day with a shared tablet, whose plan is corrected, translated and tracked afterwards.
 // Ten people use phones and two use the tablet.
+// Keep its recording, which tests the replay of `merge` and of progress in `project`. This script no longer runs.
 
 import { holdWithTablet } from '../../support/tablet.mjs';
 import { approvals, from, groupsOf, optionsOf, start, text, vote } from './parts.mjs';

@@ -1,4 +1,5 @@
 // A strategy of June 2024 that is reported on for three years. It was recorded with 0.6.0, so it has no approved version.
+// Keep its recording, which tests the replay of `plan` and of progress in `project`. This script no longer runs.
 
 import { Calendar } from '../../support/calendar.mjs';
 import { connect } from '../../support/client.mjs';

@@ -59,7 +59,7 @@ function* voteAgainMoves({ state }, item, { other_list }) {
 }
 
 function* roundMoves(desk, item) {
-  for (const { round, status, official, totals, void: reason } of item.rounds) {
+  for (const { round, status, void: reason } of item.rounds) {
     const about = { item: item.id, round },
       acts = roundActs(desk, item, round).map(({ act }) => act);
     if (acts.includes('void') && reason === undefined)
@@ -69,8 +69,6 @@ function* roundMoves(desk, item) {
       yield [`show-round-${round}`, (live) => live.commands.show(item, 'item', round)];
     if (item.status === 'open' && status === 'closed' && desk.state.stage.round !== round)
       yield [`released-show-round-${round}`, sending({ do: 'show', ...about })];
-    if (status === 'closed' && totals && !official && reason === undefined)
-      yield [`released-stands-${round}`, sending({ do: 'stands', ...about })];
   }
   if (desk.state.stage.round !== item.current) yield ['show-current-round', (live) => live.commands.show(item)];
   if (item.current !== item.round && !item.revealed)

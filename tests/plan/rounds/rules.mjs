@@ -19,11 +19,10 @@ import { expectedPriorities, tieDocumentRules, tieScreenRules } from './tie_rule
 
 const hasTotals = ({ status, ballots }) => status === 'closed' && ballots > 0;
 
-/** Worked out from the commands and the rounds, without the server's own answer. */
-function expectedRounds(vote, steps) {
+/** Worked out from the rounds, without the server's own answer. */
+function expectedRounds(vote) {
   const counting = vote.rounds.filter((round) => hasTotals(round) && round.void === undefined),
-    named_round = steps.findLast((step) => step.do === 'stands' && step.item === vote.id)?.round,
-    official = (counting.find(({ round }) => round === named_round) ?? counting.at(-1))?.round;
+    official = counting.at(-1)?.round;
   return { official, current: vote.status === 'closed' ? (official ?? vote.round) : vote.round };
 }
 
@@ -93,7 +92,7 @@ export function* screenRules(seen) {
   const { projector, phone, desk, states, steps } = seen,
     { desk: state } = states,
     vote = subjectOf(state),
-    { official, current } = expectedRounds(vote, steps),
+    { official, current } = expectedRounds(vote),
     is_closed = vote.status === 'closed',
     is_public = !!tallyOf(states.stage, vote.id, current)?.result;
   if (vote.current !== current) yield 'the console is told the current round';
@@ -149,7 +148,7 @@ export function* moveRules({ move, before, after, stage, projector }) {
 /** @param {object} session @param {object} state the console's */
 export async function* documentRules(session, state) {
   const vote = subjectOf(state),
-    { official } = expectedRounds(vote, session.steps),
+    { official } = expectedRounds(vote),
     names = ['votes.csv', 'report.html?layout=page', 'comparison.json', 'log.jsonl', 'results', 'report.html'],
     files = [];
   for (const name of names) files.push(String(await session.file(name)));
@@ -195,11 +194,7 @@ export async function* documentRules(session, state) {
 
   const was_shown =
     vote.results === 'live' || session.steps.some((step) => step.do === 'reveal' || step.do === 'tiebreak');
-  if (
-    !was_shown &&
-    !session.steps.some((step) => step.do === 'stands') &&
-    /Until then, the (vote|motion) had/.test(htmlText(report))
-  )
+  if (!was_shown && /Until then, the (vote|motion) had/.test(htmlText(report)))
     yield 'no document says that a result which the room never saw had been adopted';
 
   const sections = [...report.matchAll(/<section class="sheet".*?<\/section>/gs)].map(([html]) => html);

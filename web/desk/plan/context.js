@@ -33,7 +33,6 @@ export const openPlanStore = ({ register }, code, around = (save) => save()) =>
     {
       load: (query) => register.read(code, query),
       save: (base, set) => around(() => register.update(code, { base, set })),
-      saveOlder: (base, set) => around(() => register.updateOlder(code, { base, set })),
     },
     openStorage(`sawt.desk.plan.${code}.`),
   );

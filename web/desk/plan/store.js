@@ -3,7 +3,6 @@
 
 import { randomId } from '../../shared/random_id.js';
 import { isCommitment, isRevision } from './commitments.js';
-import { createOlderDrafts, isRefusal } from './older_drafts.js';
 import { isSamePlace } from './register.js';
 import { lostChanges, savedValues, valueOf } from './saved_fields.js';
 
@@ -34,7 +33,6 @@ import { lostChanges, savedValues, valueOf } from './saved_fields.js';
  * @typedef {object} Server
  * @property {(query?: string) => Promise<Register>} load
  * @property {(base: number, set: Command) => Promise<unknown>} save
- * @property {(base: number, set: Record<string, string>) => Promise<unknown>} saveOlder
  */
 /** @typedef {Pick<import('../../shared/storage.js').Storage, 'get' | 'set'>} DraftStorage */
 /** @typedef {ReturnType<typeof createPlanStore>} PlanStore */
@@ -48,6 +46,10 @@ const KEY = 'changes';
 /** @param {Draft[]} drafts */
 export const changesOf = (drafts) => drafts.flatMap(({ edits }) => edits.map(({ change }) => change));
 
+/** Whether the server will never accept the command as it is. @param {unknown} error */
+const isRefusal = (error) =>
+  ['bad-act', 'bad-message', 'overtaken'].includes(/** @type {{reason: string}} */ (error).reason);
+
 /** As many as fit in one command. @param {Draft[]} drafts */
 function firstBatch(drafts) {
   let length = 0;
@@ -60,7 +62,6 @@ function firstBatch(drafts) {
 export function createPlanStore(server, storage) {
   /** @type {Set<() => void>} */
   const listeners = new Set();
-  const older = createOlderDrafts(server.saveOlder, storage);
   /** @returns {Draft[]} */
   const stored = () => storage.get(KEY) ?? [];
   let drafts = stored(),
@@ -179,7 +180,6 @@ export function createPlanStore(server, storage) {
     return inTurn(async () => {
       try {
         await load();
-        if (saves && older.hasUnsent()) await older.send().then(load);
         if (saves) await sendUnsaved();
         failure = '';
       } catch (error) {
@@ -189,7 +189,7 @@ export function createPlanStore(server, storage) {
     });
   }
 
-  const isSaving = () => unsaved().length > 0 || older.hasUnsent();
+  const isSaving = () => unsaved().length > 0;
 
   /** @param {number} ms */
   function saveAfter(ms) {
@@ -255,12 +255,6 @@ export function createPlanStore(server, storage) {
       }),
     /** Sends a command about the plan that the user sees. Rejects if the server does. @param {Command} command */
     perform: (command) => inTurn(() => server.save(register?.entry ?? 0, command).finally(load)),
-    olderDrafts: older.refused,
-    /** @param {string} name */
-    discardOlder(name) {
-      older.discard(name);
-      changed();
-    },
     /** @param {() => void} listener */
     subscribe(listener) {
       listeners.add(listener);

@@ -34,37 +34,25 @@ function KeptText({ text, onDiscard }) {
   );
 }
 
-/** What a restored backup lacks, and what release 0.6 could not save. */
+/** What a restored backup lacks. */
 export function Recovered() {
   const { t, store } = usePlan(),
     { busy, problem, run } = useTask(),
     isLost = (/** @type {import('./store.js').Draft} */ { hold }) => hold === 'lost',
-    lost = store.drafts().filter(isLost),
-    older = store.olderDrafts();
+    lost = store.drafts().filter(isLost);
   const save = () => run(() => store.confirm((one) => isLost(one) && !store.isBlocked(one)));
+  if (lost.length === 0) return null;
   return (
-    <>
-      {lost.length > 0 && (
-        <div class="warning stack gap-1" role="alert" data-part="lost">
-          <p>{t('strategy_lost', { count: lost.length })}</p>
-          <ErrorText>{problem}</ErrorText>
-          <ButtonRow
-            list={[
-              { act: 'save-lost', label: t('strategy_save_lost'), busy, run: save },
-              { act: 'discard-lost', label: t('discard'), run: () => lost.forEach((one) => store.replace(one)) },
-            ]}
-          />
-        </div>
-      )}
-      {older.length > 0 && (
-        <div class="warning stack gap-1" data-part="older-drafts">
-          <p>{t('strategy_older_drafts')}</p>
-          {older.map(({ name, typed }) => (
-            <KeptText key={name} text={typed} onDiscard={() => store.discardOlder(name)} />
-          ))}
-        </div>
-      )}
-    </>
+    <div class="warning stack gap-1" role="alert" data-part="lost">
+      <p>{t('strategy_lost', { count: lost.length })}</p>
+      <ErrorText>{problem}</ErrorText>
+      <ButtonRow
+        list={[
+          { act: 'save-lost', label: t('strategy_save_lost'), busy, run: save },
+          { act: 'discard-lost', label: t('discard'), run: () => lost.forEach((one) => store.replace(one)) },
+        ]}
+      />
+    </div>
   );
 }
 

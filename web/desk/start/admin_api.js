@@ -174,8 +174,6 @@ export function createAdminApi(i18n, admin_key) {
       read: (code, query = '') => callPlan(`/${code}/register${query.replace(/^(?=\w)/u, '?')}`),
       /** @param {string} code @param {{base: number, set: import('../../shared/register_types.d.ts').Command}} command */
       update: (code, command) => callPlan(`/${code}/register`, JSON.stringify(command)),
-      /** @param {string} code @param {{base: number, set: Record<string, string>}} command as release 0.6 wrote it */
-      updateOlder: (code, command) => callPlan(`/${code}/strategy`, JSON.stringify(command)),
     },
     decisions: {
       /** @param {string} code of a review @returns {Promise<import('../../shared/register_types.d.ts').Decisions>} */

@@ -26,10 +26,6 @@ function browser() {
       if (command.changes.some(({ value }) => value === 'Refused')) throw refusal('bad-act');
       log.push(command);
     },
-    async saveOlder(base, older) {
-      if (base === 0) throw refusal('overtaken');
-      log.push({ older });
-    },
   };
   async function openTab() {
     const store = createPlanStore(server, storage);
@@ -91,17 +87,6 @@ test('what a restored backup lacks is offered as a draft, and the next edit is s
   log.length = 1;
   await store.set({ ...RISKS, value: 'Drought' });
   assert.deepEqual([log.length, store.stuck().map(({ typed }) => typed)], [2, ['Latest']]);
-});
-
-test('drafts of release 0.6 are sent, and those that are refused stay readable', async () => {
-  const { log, storage, openTab } = browser();
-  storage.set('drafts', {
-    'strategy:vision': { typed: 'Sent ', value: 'Sent', base: 3 },
-    'strategy:risks': { typed: 'Kept', value: 'Kept', base: 0 },
-  });
-  await openTab();
-  assert.deepEqual((await openTab()).olderDrafts(), [{ name: 'strategy:risks', typed: 'Kept' }]);
-  assert.deepEqual(log, [{ older: { 'strategy:vision': 'Sent' } }]);
 });
 
 test('a figure that follows the date does not replace the one that is saved there', async () => {

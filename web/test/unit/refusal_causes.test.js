@@ -62,6 +62,7 @@ test('a refusal without a message names the member or command that the client go
     '"without must be voters of the round")',
     'std::move(problem)', // the members of `show` that choose the projector's appearance
     'std::move(problem)', // the member `set` of `project`
+    'std::string(notice)', // a retired command
     'std::string(to_text(done.what)',
   ];
   assert.deepEqual(others.sort(), reviewed, 'If a facilitator can meet this refusal, use refuse_command().');

@@ -206,7 +206,7 @@ export async function walk(server, seed, seen) {
     if (terms.length === 0) return undefined;
     const command = chance(50)
       ? { do: 'cover', word: oneOf(terms), text: 'rude' }
-      : { do: 'merge', options: [oneOf(terms), oneOf(terms)] };
+      : { do: 'sort', options: [oneOf(terms), oneOf(terms)], what: { topic: 'alike', new: true } };
     return desk.perform({ ...command, item: 'ideas' });
   }
 
