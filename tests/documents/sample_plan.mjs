@@ -23,9 +23,9 @@ function contentFrom(year) {
     ...{ 'indicator/0/target_date': String(year + due), 'indicator/0/source': REPORTS },
     ...Object.fromEntries(
       funding.flatMap(([source, amount], at) => [
-        [`funding/${at}/source`, source],
+        [`funding/${at}/name`, source],
         [`funding/${at}/amount`, String(amount)],
-        [`funding/${at}/status`, source === AGENCY ? 'requested' : 'committed'],
+        [`funding/${at}/committed`, source === AGENCY ? 'off' : 'on'],
       ]),
     ),
   });
@@ -126,18 +126,18 @@ function contentFrom(year) {
 }
 
 /**
- * @param {import('../../web/desk/plan/outline.js').Objective[]} objectives @param {number} year the strategy's first
+ * @param {import('../../web/shared/register_types.d.ts').Objective[]} objectives @param {number} year the strategy's first
  * @returns {{set: Record<string, string>, translations: object}} the fields in Arabic, and their translations
  */
 export function samplePlan(objectives, year) {
   const content = contentFrom(year),
-    parts = [{ target: 'strategy', number: 'strategy' }, ...objectives.flatMap((one) => [one, ...one.projects])],
+    parts = [{ id: 'strategy', number: 'strategy' }, ...objectives.flatMap((one) => [one, ...one.projects])],
     set = {},
     translations = {};
-  for (const { target, number } of parts)
+  for (const { id, number } of parts)
     for (const [field, value] of Object.entries(content[number])) {
       const lines = [value].flat();
-      set[`${target}:${field}`] = lines.map((line) => line.ar ?? line).join('\n');
+      set[`${id}:${field}`] = lines.map((line) => line.ar ?? line).join('\n');
       for (const { ar, en, fr } of lines) if (ar) translations[ar] = { en, fr };
     }
   return { set, translations };

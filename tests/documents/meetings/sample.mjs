@@ -6,6 +6,7 @@ import { projectOptions } from '../../../web/desk/projects/options.js';
 import { TOPICS } from '../../../web/samples/hebron.js';
 import { REASONS } from '../../../web/samples/hebron_reasons.js';
 import { SAMPLE_PARTICIPANTS, sampleBallot, sampleGroup, topicOf } from '../../../web/desk/sample/story.js';
+import { objectivesOf, setPlan } from '../../plan/plan_fields.mjs';
 import { StrategyDay } from '../../plan/strategy_day.mjs';
 import { Calendar } from '../../support/calendar.mjs';
 import { readJson } from '../../support/http.mjs';
@@ -102,9 +103,8 @@ export async function hold(t) {
     translationsOf(text),
   ]);
   await desk.act('agenda', { what: { translations: Object.fromEntries(ideas) } });
-  const { objectives } = await readJson(day.running, 'strategy'),
-    added = samplePlan(objectives, YEAR + 1);
-  await desk.act('plan', { base: 0, set: { ...added.set, 'strategy:published': 'on' } });
+  const added = samplePlan(await objectivesOf(day.running), YEAR + 1);
+  await setPlan(desk, { ...added.set, 'strategy:published': 'on' });
   await desk.act('agenda', { what: { translations: added.translations } });
   day.hall.forEach((voter) => voter.stop());
   await recordSampleProgress(day, calendar, YEAR + 1);
