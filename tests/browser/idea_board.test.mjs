@@ -85,7 +85,7 @@ inEachEngine('the board', (place) => {
 
     const passed = await desk.currentIdea();
     await desk.click('[data-act="sort-next"]');
-    await desk.click('[data-term][data-is="free"] [data-act="sort-back"]');
+    await page.raw.locator('.sorting-queue [data-term] button', { hasText: passed }).click();
     assert.equal(await desk.currentIdea(), passed);
 
     const made = [];
@@ -106,12 +106,12 @@ inEachEngine('the board', (place) => {
     await desk.click('[data-topic]:first-child [data-act="open-topic"]');
     await page.typeAtCursor(TITLE);
     assert.equal(await desk.valueIn('[data-field="topic-title"]'), TITLE, 'typing replaces the title');
-    await seesText(desk, '[data-term][data-is="held"]', made[0][0]);
+    await seesText(desk, 'dialog [data-term]', made[0][0]);
     await looksAt(desk, 'topic');
     await page.press('Enter');
     await seesText(stage, '.card-text', TITLE);
     await page.type('[data-field="sort-search"]', TITLE);
-    await seesText(desk, '[data-topic][data-chosen]', TITLE);
+    await seesText(desk, '[data-topic]:first-child', TITLE);
     await page.press('Escape');
 
     await desk.click('[data-act="flip-chart"]');

@@ -143,7 +143,7 @@ inEachEngine('the Plan mode', (place) => {
       },
     });
     const desk = await editor(t, day);
-    await desk.click('[data-act="plan-progress"]');
+    await desk.click('[data-act="plan-section"][data-target="progress"]');
     const readings = async () =>
       (await registerOf(day)).strategy.indicators[0].readings.map(({ date, value }) => `${date} ${value}`);
     await desk.fills('[data-field="reading"]', '4%');

@@ -315,8 +315,8 @@ test('what is void is told with its reason in report, sheets and table, and its 
   await byWire.act('void', { item: single, option: options[0].id, text: { en: 'Withdrawn' } });
 
   const html = (await bytes(running, 'report.html?lang=en')).body.toString();
-  assert.match(html, /data-void="round">This round was annulled: <bdi>Guests voted<\/bdi></);
-  assert.match(html, new RegExp(`data-void="${options[0].id}">“<bdi>[^<]*</bdi>” was annulled: <bdi>Withdrawn</bdi><`));
+  assert.match(html, /data-notice="annulled-round">This round was annulled: <bdi>Guests voted<\/bdi></);
+  assert.match(html, /data-notice="annulled-option">“<bdi>[^<]*<\/bdi>” was annulled: <bdi>Withdrawn<\/bdi></);
   assert.ok(html.includes(`<s><bdi>${options[0].text.en}</bdi></s>`), "the option's name is struck through");
 
   const sheets = await readSheets((await bytes(running, 'log.xlsx?lang=en')).body);

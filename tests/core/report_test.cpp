@@ -138,14 +138,15 @@ TEST_CASE("what is void is struck through in the report, with the reason, and st
     CHECK(html.find("</span> <bdi>أولويات</bdi></h2>") != std::string::npos);
     CHECK(html.find("<s><bdi>ب</bdi></s>") != std::string::npos);
     CHECK(html.find("<s><bdi>=أ</bdi></s>") == std::string::npos);
-    CHECK(html.find("data-void=\"b\">“<bdi>ب</bdi>” was annulled: <bdi>&lt;withdrawn&gt;</bdi></p>") !=
+    CHECK(html.find("data-notice=\"annulled-option\">“<bdi>ب</bdi>” was annulled: <bdi>&lt;withdrawn&gt;</bdi></p>") !=
         std::string::npos);
-    CHECK(html.find("data-void=\"round\"") == std::string::npos);
+    CHECK(html.find("data-notice=\"annulled-round\"") == std::string::npos);
 
     w.annuls("priorities", "guests voted");
     html = sheet("en");
     CHECK(html.find("</span> <s><bdi>أولويات</bdi></s></h2>") != std::string::npos);
-    CHECK(html.find("data-void=\"round\">This round was annulled: <bdi>guests voted</bdi></p>") != std::string::npos);
+    CHECK(html.find("data-notice=\"annulled-round\">This round was annulled: <bdi>guests voted</bdi></p>") !=
+        std::string::npos);
     CHECK(html.find("Annulled") != std::string::npos);  // among the facilitator's steps
     CHECK(sheet("ar").find("أُلغيت هذه الجولة: <bdi>guests voted</bdi>") != std::string::npos);
     const std::string report = report_on(w, "en").html;
@@ -162,7 +163,7 @@ TEST_CASE("what is void is struck through in the report, with the reason, and st
     }
     html = sheet("en");
     CHECK(html.find("<s>") == std::string::npos);
-    CHECK(html.find("data-void") == std::string::npos);
+    CHECK(html.find("data-notice=\"annulled") == std::string::npos);
     CHECK(html.find("guests voted") != std::string::npos);  // the steps keep what once was said
 }
 

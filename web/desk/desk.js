@@ -2,7 +2,7 @@
 // and /workspace/ID#key=… does so for an access link. With ?view=projects, each shows the projects page.
 // With ?view=assistant and the assistant's key, it is the assistant's page.
 //
-// Hooks that tests and other programs may rely on. Some are in a menu or another closed <details>:
+// Hooks for tests. Some are in a menu or another closed <details>:
 //   [data-view]   on <body>: connecting, cockpit, ended, lobby, projects, assistant, stopped
 //   [data-mode]   on <body>: prepare, present, results, plan. The address chooses it with ?mode=
 //   [data-editing] the item that Prepare shows; [data-save] whether it is saved
@@ -21,7 +21,7 @@
 //                 Results: download-FORMAT, chart-png, chart-svg, chart-copy, save-head-count; cut-all, cut-groups, round-NUMBER, show-round, show-current-round, sort, privacy;
 //                 addresses, copy-PAGE, visit-PAGE, open-stage, open-wall, open-records, language, theme, full, keys, toggle-singles, dismiss, pane-NAME;
 //                 door-lock, door-unlock, late, late-sure, late-back, cover (with data-word), uncover, undo-cover;
-//                 sort-ideas, sort-join, sort-new, sort-next, sort-back (the waiting idea that was last left for later), sort-cover, sort-undo, sort-finish, open-topic, save-topic, sort-part-text, flip-chart, join-equal-topics, carry-topics;
+//                 sort-ideas, sort-join, sort-new, sort-next, sort-cover, sort-undo, sort-finish, open-topic, save-topic, sort-part-text, flip-chart, join-equal-topics, carry-topics;
 //                 carry (what goes on the next ballot), carry-tick, carry-none, carry-all, carry-take, carry-pass; hands, tablet, cards; as-cards, as-cloud;
 //                 merge-skip; project-add, project-hide, project-show, project-save, project-restore, project-translate,
 //                 project-hide-answer, project-mine, project-theirs; links; conflict-mine, conflict-theirs, dismiss-wake,
@@ -35,7 +35,7 @@
 //                 side-questions, qa-enable, qa-mode-MODE, qa-filter-STATE, qa-approve, qa-show, qa-answered, qa-hide, next-question;
 //                 progress: track-plan (the projects page with its Progress form open), and on the projects page project-progress, repeat-copy; in the Progress form status-STATUS (of the project
 //                 that was chosen there), project-news, news-save, news-withdraw, progress-save, download-progress, issue-report;
-//                 Plan: plan-section, plan-progress, add-project, take-up-project, drop-project, revision-save, record-approval, approval-save;
+//                 Plan: plan-section, add-project, take-up-project, drop-project, revision-save, record-approval, approval-save;
 //                 a survey: survey-start, survey-end (each with -sure), survey-deadline, survey-use, survey-create; compare, compare-sure;
 //                 the connection check: test-connection, test-address, connection-help, next-cause, previous-cause, set-address, set-address-sure;
 //                 the desktop app: backup, backup-sure, restore, restore-choose, restore-sure, quit, quit-sure
@@ -44,8 +44,8 @@
 //                 Results: recorded-role, head-count
 //   [data-project] TABLE-NUMBER in the project grid and on the projects page; [data-answer] one of its answers, with data-gap, data-hidden
 //   [data-since]  while the stage is frozen: ballots that came since
-//   [data-idea]   the board's current idea; [data-term] another idea, with data-is (free: waiting; held: in the open topic)
-//   [data-topic]  a topic, with data-count, data-similar and data-chosen (the search result that Enter selects)
+//   [data-idea]   the board's current idea; [data-term] another idea
+//   [data-topic]  a topic, with data-count and data-similar
 //   [data-option], [data-group], [data-fact] (connected, behind, saving, link, latency), [data-dialog]
 
 import { words } from '#words/phone/scores+costs+plan+core+result+sheet+notices+notice_details+swot+pages+methods+wall+verbs+reasons+desk+start+samples+downloads+strategy';

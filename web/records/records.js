@@ -1,7 +1,7 @@
 // The organisers' page, /records/482913#key=…: what every round gave, the log to take home, and a check on the spot that the
 // rows of the log give what the wall showed.
 //
-// Hooks that tests and other programs may rely on:
+// Hooks for tests:
 //   [data-view]    on <body>: connecting, records, ended
 //   [data-act]     download-votes, download-votes-csv, more-downloads, download-plan, download-slides, download-pdf, chart-png, chart-svg, chart-copy, chart-by-group, download-archive, download-report, download-xlsx, download-csv, download-jsonl, download-check, download-blt, download-preflib, download-pabulib, download-abif, check, print, language, theme, again
 //   [data-check]   on the verdict: none, busy, right, wrong, failed

@@ -1,6 +1,6 @@
 // The projector's page: /stage/482913#key=… shows what the facilitator puts on the wall. /watch/TOKEN shows it without controls.
 //
-// Hooks that tests and other tools may rely on:
+// Hooks for tests:
 //   #wall[data-view]        waiting | join | slide | deck | swot | hidden | results | groups | tables | poster | plan | black | closed |
 //                           questions | question
 //                           (closed: a closed round whose result may be seen; before that it is hidden[data-status=closed])

@@ -36,14 +36,9 @@ std::string facts(const voice& in, const minutes& told, const decision& of) {
     return "<p class=\"facts\">" + html + "</p>";
 }
 
-// `data-void` and `data-translated` are older hooks for two kinds of notice.
 std::string notice_html(const voice& in, const notice& one) {
-    std::string hooks = "data-notice=\"" + escaped(one.kind) + "\"";
-    if (one.kind.starts_with("annulled"))
-        hooks += " data-void=\"" + (one.option.empty() ? "round" : escaped(one.option)) + "\"";
-    if (one.kind == "translated") hooks += " data-translated";
-    return std::string("<p class=\"") + (one.prominence == notice_prominence::beside ? "notice" : "facts") + "\" " +
-        hooks + ">" + prose(content::notice_text(in, one)) + "</p>";
+    return std::string("<p class=\"") + (one.prominence == notice_prominence::beside ? "notice" : "facts") +
+        "\" data-notice=\"" + escaped(one.kind) + "\">" + prose(content::notice_text(in, one)) + "</p>";
 }
 
 std::string notes(const voice& in, const minutes& told, const decision& of) {

@@ -43,7 +43,6 @@ function LoadedBoard({ item, session }) {
     { view } = session,
     { current, positions, news, board } = view;
   const [query, setQuery] = useState(''),
-    [passed, setPassed] = useState(/** @type {string | undefined} */ (undefined)),
     card = useRef(/** @type {HTMLDivElement | null} */ (null)),
     search = useRef(/** @type {HTMLInputElement | null} */ (null));
   const typed = query.trim(),
@@ -81,10 +80,7 @@ function LoadedBoard({ item, session }) {
   const select = (topic) => (view.current ? finish(session.put(topic)) : open(topic));
   const steps = {
     create: () => finish(session.create(title)),
-    later() {
-      setPassed(view.current?.term);
-      session.later();
-    },
+    later: session.later,
     hide: () => session.hide(DEFAULT_REASON),
     undo: session.undo,
   };
@@ -160,13 +156,7 @@ function LoadedBoard({ item, session }) {
           data-warning={news.is_warning ? 'board' : undefined}
           text={newsText(desk.i18n, news) || (current && hint)}
         />
-        <Queue
-          session={session}
-          query={typed}
-          passed={passed}
-          source={drag.source}
-          onChosen={() => [setQuery(''), focusCard()]}
-        />
+        <Queue session={session} query={typed} source={drag.source} onChosen={() => [setQuery(''), focusCard()]} />
       </section>
       <section class="sorting-topics" aria-label={t('board_topics')}>
         <input
@@ -203,7 +193,6 @@ function LoadedBoard({ item, session }) {
                   topic={topic}
                   number={positions.indexOf(topic) + 1}
                   is_similar={topic.id === similar}
-                  is_chosen={!!typed && !unnamed && at === 0}
                   onSelect={select}
                   onOpen={open}
                   drag={{ ...drag.source(topic.id), ...drag.target(topic.id) }}

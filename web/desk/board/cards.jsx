@@ -26,10 +26,9 @@ export function IdeaText({ idea, session }) {
 
 /**
  * The ideas after the current one. Tab passes over them, because Later reaches each of them.
- * @param {{session: Session, query: string, passed?: string, source: (idea: Idea) => object, onChosen: () => unknown}} props
- *   `passed` is the term of the idea that was last left for later
+ * @param {{session: Session, query: string, source: (idea: Idea) => object, onChosen: () => unknown}} props
  */
-export function Queue({ session, query, passed, source, onChosen }) {
+export function Queue({ session, query, source, onChosen }) {
   const { t } = useDesk(),
     { current } = session.view,
     matches = matcherOf(query),
@@ -37,11 +36,10 @@ export function Queue({ session, query, passed, source, onChosen }) {
   return (
     <ul class="sorting-queue sorting-scroll">
       {waiting.slice(0, QUEUE_MAX).map((idea, at) => (
-        <li key={idea.term} data-term={idea.term} data-is="free" {...source(idea)}>
+        <li key={idea.term} data-term={idea.term} {...source(idea)}>
           <button
             type="button"
             class="box"
-            data-act={idea.term === passed ? 'sort-back' : undefined}
             tabindex={at === 0 ? 0 : -1}
             onClick={() => [session.choose(idea), onChosen()]}
           >
@@ -54,20 +52,13 @@ export function Queue({ session, query, passed, source, onChosen }) {
   );
 }
 
-/** @param {{topic: Topic, number: number, is_similar: boolean, is_chosen: boolean, drag: object} & Record<'onSelect' | 'onOpen', (topic: Topic) => unknown>} props */
-export function TopicCard({ topic, number, is_similar, is_chosen, drag, onSelect, onOpen }) {
+/** @param {{topic: Topic, number: number, is_similar: boolean, drag: object} & Record<'onSelect' | 'onOpen', (topic: Topic) => unknown>} props */
+export function TopicCard({ topic, number, is_similar, drag, onSelect, onOpen }) {
   const { t } = useDesk(),
     { id, text, count, ideas } = topic,
     key = number <= KEYS ? String(number) : undefined;
   return (
-    <li
-      class="sorting-topic box"
-      data-topic={id}
-      data-count={count}
-      data-similar={is_similar || undefined}
-      data-chosen={is_chosen || undefined}
-      {...drag}
-    >
+    <li class="sorting-topic box" data-topic={id} data-count={count} data-similar={is_similar || undefined} {...drag}>
       <button type="button" data-act="sort-join" aria-keyshortcuts={key} title={text} onClick={() => onSelect(topic)}>
         <span class="sorting-title">
           {key && <kbd class="cap">{key}</kbd>} <bdi class="strong">{text}</bdi>

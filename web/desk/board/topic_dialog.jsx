@@ -68,7 +68,7 @@ function TopicDialog({ item, session, id, onClosed }) {
       )}
       <ul class="sorting-members" ref={list} tabindex={-1}>
         {topic.ideas.map((idea) => (
-          <li key={idea.term} data-term={idea.term} data-is="held">
+          <li key={idea.term} data-term={idea.term}>
             <p>
               <IdeaText idea={idea} session={session} />
             </p>

@@ -87,7 +87,7 @@ function Editor() {
             aria-current={id === current.id || undefined}
             onClick={() => setChosen(id)}
           >
-            <span data-act={id === 'progress' ? 'plan-progress' : undefined}>{title}</span>
+            {title}
             {stuck.includes(id) && <b class="wrong"> {t('strategy_not_saved')}</b>}
           </button>
         ))}
