@@ -77,12 +77,12 @@ function qrCodesByPage(pdf) {
     );
 }
 
-async function importFile(desk, running, name, bytes) {
+async function importFile(desk, running, name, bytes, awaited = '[data-choice="name"]') {
   writeFileSync(join(running.folder, name), bytes);
   await press(desk, 'cards', 'import');
   await seesElement(desk, '[data-dialog="roster"]');
   await desk.page.upload('[data-dialog="roster"] input[type=file]', join(running.folder, name));
-  await seesElement(desk, '[data-choice="name"]');
+  return seesElement(desk, awaited);
 }
 
 inEachEngine(
@@ -200,7 +200,7 @@ inEachEngine(
       table = [['قائمة الأعضاء'], [], ['الاسم', 'المؤسسة', 'الفئة'], ...members];
     for (const [name, bytes] of [
       ['members.xlsx', xlsxOf({ Notes: [['Sample']], Members: table })],
-      ['members.csv', encoded(csvOf(table, ';'), 'windows-1256')],
+      ['members.txt', Buffer.from(`\ufeff${csvOf(table, '\t')}`, 'utf16le')],
     ])
       test(`2,000 Arabic rows are imported from ${name}, each with a card of its group`, async (t) => {
         const running = await server(t, meeting()),
@@ -217,6 +217,21 @@ inEachEngine(
         assert.deepEqual(saved.sort(), [...members].sort());
         assert.deepEqual(desk.page.errors, []);
       });
+
+    test('a list in Windows-1256 is refused with the cause and a way to save it', async (t) => {
+      const running = await server(t, meeting()),
+        desk = await openCards(await place.context(t), running, 'en');
+      const bytes = encoded(csvOf(table, ';'), 'windows-1256'),
+        problem = await importFile(
+          desk,
+          running,
+          'members.csv',
+          bytes,
+          '[data-dialog="roster"] footer .wrong:not(:empty)',
+        );
+      assert.match(problem, /not in UTF-8.*XLSX or “CSV UTF-8”/);
+      assert.equal(await desk.page.eval(() => document.querySelector('[data-dialog="roster"] table')), null);
+    });
 
     test('an unclear list gets questions; check-in, a conflict and erasure lose nothing else', async (t) => {
       const running = await server(t, meeting()),

@@ -1,6 +1,6 @@
 // Reads a document of any supported format as an outline, or as sheets if it is a spreadsheet.
 
-import { decodeAnyText, FILE_BYTES_MAX, readTableFile } from '../roster/table_file.js';
+import { decodeText, FILE_BYTES_MAX, readTableFile } from '../roster/table_file.js';
 import { outlineOfHtml } from './html.js';
 import { outlineOfWord } from './word.js';
 
@@ -26,7 +26,7 @@ export async function readDocument(file) {
   if (word && !('problem' in word && word.problem === 'not_xlsx')) return word;
   if (file.size > FILE_BYTES_MAX) return { problem: 'too_big' };
   if (is_archive || /\.csv$/iu.test(file.name)) return readTableFile(bytes, { keeps_lines: true });
-  const decoded = decodeAnyText(bytes);
+  const decoded = await decodeText(bytes);
   if ('problem' in decoded) return decoded;
   if (/^\s*\{\\rtf/u.test(decoded.text)) return { problem: 'not_xlsx' };
   const is_html = /\.html?$/iu.test(file.name) || /^\s*<(?:!doctype|html)/iu.test(decoded.text),

@@ -4,8 +4,17 @@ declare module 'papaparse' {
     code: string;
     row?: number;
   }
+  interface ParseConfig {
+    delimiter?: string;
+    delimitersToGuess?: string[];
+    newline: string;
+    preview?: number;
+    skipEmptyLines?: boolean;
+  }
   const Papa: {
-    parse(text: string, config: { delimiter: string; newline: string }): { data: string[][]; errors: ParseError[] };
+    DefaultDelimiter: string;
+    parse(text: string, config: ParseConfig): { data: string[][]; errors: ParseError[]; meta: { delimiter: string } };
+    unparse(rows: unknown[][], config: { delimiter: string }): string;
   };
   export default Papa;
 }

@@ -5,7 +5,7 @@ import { useI18n } from '../components/context.js';
 import { Checkbox, SelectField } from '../components/fields.jsx';
 import { headingForm } from './columns.js';
 import { blockingFlag, isTicked, sheetChoices } from './import_plan.js';
-import { DELIMITERS, ENCODINGS, isFilled } from './table_file.js';
+import { DELIMITERS, isFilled } from './table_file.js';
 
 /** @typedef {[value: string, label: string][]} Options */
 /**
@@ -43,7 +43,6 @@ export function ImportPreview(props) {
     above = sheet.rows.slice(0, Math.max(0, choices.header)).filter(isFilled).length;
   const notes = [
     table.sheets.length > 1 && t('roster_sheets_note', { name: sheet.name }),
-    table.encoding && t('roster_encoding_note'),
     above > 0 && t('roster_above', { n: above }),
     plain.length > PLAIN_ROWS_SHOWN && t('roster_more', { n: plain.length - PLAIN_ROWS_SHOWN }),
   ];
@@ -83,14 +82,13 @@ export function ImportPreview(props) {
   );
 }
 
-/** The sheet, encoding, delimiter and header row. @param {Props} props */
+/** The sheet, delimiter and header row. @param {Props} props */
 function FormatChoices({ table, choices, onChange, onFormat }) {
   const { t, number } = useI18n(),
-    { encoding, delimiter, sheets } = table;
+    { delimiter, sheets } = table;
   /** @type {Record<string, Options>} */
   const options = {
     sheet: sheets.map(({ name, hidden }, at) => [String(at), hidden ? t('roster_hidden_sheet', { name }) : name]),
-    encoding: ENCODINGS.map((name) => [name, t(`roster_${name.replace('-', '_')}`)]),
     delimiter: DELIMITERS.map((sign, at) => [sign, t(`roster_${DELIMITER_NAMES[at]}`)]),
     header: [['-1', t('roster_no_header')]],
   };
@@ -101,8 +99,7 @@ function FormatChoices({ table, choices, onChange, onFormat }) {
   const field = (name, value, take) => choice(name, t(`roster_${name}`), options[name], value, take);
   return [
     sheets.length > 1 && field('sheet', choices.sheet, (sheet) => onChange(sheetChoices(table, Number(sheet)))),
-    encoding && field('encoding', encoding, (value) => onFormat({ encoding: value, delimiter })),
-    delimiter && field('delimiter', delimiter, (value) => onFormat({ encoding, delimiter: value })),
+    delimiter && field('delimiter', delimiter, (value) => onFormat({ delimiter: value })),
     field('header', choices.header, (header) => onChange(sheetChoices(table, choices.sheet, Number(header)))),
   ];
 }

@@ -20,7 +20,7 @@ import { readText } from './table_file.js';
 export const openImport = (desk, list) => showDialog(desk, () => <ImportDialog list={list} />);
 
 /** The others are explained as for any document. */
-const OWN_PROBLEMS = ['too_big', 'not_xlsx', 'damaged', 'not_a_table', 'empty', 'quotes'];
+const OWN_PROBLEMS = ['too_big', 'not_xlsx', 'damaged', 'not_a_table', 'encoding', 'empty', 'quotes'];
 
 /** @param {{list: CardList}} props */
 function ImportDialog({ list }) {

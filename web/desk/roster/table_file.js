@@ -1,12 +1,11 @@
-// Reads a participant list as people save it (XLSX, CSV in any usual encoding, or pasted cells) into rows of text.
+// Reads a participant list as people save it (XLSX, CSV in Unicode, or pasted cells) into rows of text.
 
 import Papa from 'papaparse';
 import readXlsx from 'read-excel-file/universal';
 
-import { decodeText, detectEncoding } from '../../shared/text_input.js';
+import { readTextFile, undecodedLine } from '../../shared/text_input.js';
 import { storedArchive, xmlParts } from '../files/office_archive.js';
 import { trimmed } from '../paste/cells.js';
-import { findHeader } from './columns.js';
 import { shownSheet } from './shown_sheet.js';
 import { worksheetLayouts } from './workbook_layout.js';
 
@@ -17,15 +16,16 @@ import { worksheetLayouts } from './workbook_layout.js';
  * @property {boolean} [hidden]
  * @property {Map<number, import('./shown_sheet.js').RowMarks>} [marks] by row, from 0
  */
-/** @typedef {{encoding?: string, delimiter?: string, keeps_lines?: boolean}} TextChoices */
-/** @typedef {{sheets: Sheet[]} & TextChoices} Table `encoding` is set only if it was not Unicode, and `delimiter` only for text */
-/** @typedef {{problem: 'too_big' | 'too_many_cells' | 'too_long' | 'too_slow' | 'failed' | 'not_xlsx' | 'damaged' | 'not_a_table' | 'empty' | 'quotes', row?: number, cell?: string}} Unreadable */
+/** @typedef {{delimiter?: string, keeps_lines?: boolean}} TextChoices */
+/** @typedef {{sheets: Sheet[]} & TextChoices} Table `delimiter` is set only for text */
+/** @typedef {{problem: 'too_big' | 'too_many_cells' | 'too_long' | 'too_slow' | 'failed' | 'not_xlsx' | 'damaged' | 'not_a_table' | 'encoding' | 'empty' | 'quotes', row?: number, cell?: string}} Unreadable */
 
 export const FILE_BYTES_MAX = 5_000_000;
 /** Rows times columns, of all sheets together: the library fills in every cell up to the last. */
 const CELLS_MAX = 1_000_000;
 export const DELIMITERS = ['\t', ';', ',', '|', '\u061b', '\u060c'];
-export const ENCODINGS = ['windows-1256', 'windows-1252'];
+// Text in which Papa Parse finds no delimiter is one column, and keeps the commas in its names.
+Papa.DefaultDelimiter = '\t';
 
 /** A time of day has no date. A number that is too large for its date format is shown as in a spreadsheet. @param {Date} date */
 function dateText(date) {
@@ -71,14 +71,6 @@ async function readWorkbook(bytes, { keeps_lines }) {
   }
 }
 
-/** Western accents read as Windows-1256 put Arabic letters inside Latin words. @param {Uint8Array} bytes */
-function guessEncoding(bytes) {
-  const text = new TextDecoder('windows-1256').decode(bytes),
-    mixed = text.match(/[a-z][\u0621-\u0652]|[\u0621-\u0652][a-z]/giu)?.length ?? 0,
-    arabic = text.match(/[\u0621-\u0652]{3}/gu)?.length ?? 0;
-  return mixed > arabic ? 'windows-1252' : 'windows-1256';
-}
-
 /** @param {string} text @param {string} delimiter @param {boolean} [keeps_lines] */
 function parse(text, delimiter, keeps_lines) {
   // Some programs write a space after each delimiter, which would make a quoted cell plain text.
@@ -87,19 +79,9 @@ function parse(text, delimiter, keeps_lines) {
   return { rows: data.map((row) => row.map((cell) => cellText(cell, keeps_lines))), errors };
 }
 
-/** The one that reveals the most headings, or else the one that splits most rows alike. @param {string} text */
-function guessDelimiter(text) {
-  const sample = text.split('\n', 200).join('\n');
-  const scores = DELIMITERS.map((delimiter) => {
-    const rows = parse(sample, delimiter).rows,
-      header = findHeader(rows);
-    if (header) return 1000 * header.matches + Math.min(999, rows[header.row].length);
-    const widths = rows.filter(isFilled).map((row) => row.length),
-      alike = Math.max(0, ...widths.map((width) => (width < 2 ? 0 : widths.filter((other) => other === width).length)));
-    return 2 * alike > widths.length ? alike : 0;
-  });
-  return DELIMITERS[scores.indexOf(Math.max(...scores))];
-}
+/** @param {string} text */
+const guessDelimiter = (text) =>
+  Papa.parse(text, { delimitersToGuess: DELIMITERS, newline: '\n', skipEmptyLines: true, preview: 1 }).meta.delimiter;
 
 /** @param {string} whole @param {TextChoices} [choices] @returns {Table | Unreadable} */
 export function readText(whole, choices = {}) {
@@ -111,25 +93,20 @@ export function readText(whole, choices = {}) {
   return rows.some(isFilled) ? { sheets: [{ name: '', rows }], delimiter } : { problem: 'empty' };
 }
 
-/** @param {Uint8Array} bytes @param {string} [chosen] the encoding, if it is not Unicode @returns {{text: string, encoding?: string} | Unreadable} */
-export function decodeAnyText(bytes, chosen) {
+/** @param {Uint8Array<ArrayBuffer>} bytes @returns {Promise<{text: string} | Unreadable>} */
+export async function decodeText(bytes) {
   if (startsWith(bytes, [0xd0, 0xcf, 0x11, 0xe0])) return { problem: 'not_xlsx' }; // .xls, or a workbook with a password
   if (startsWith(bytes, [0x25, 0x50, 0x44, 0x46])) return { problem: 'not_a_table' }; // a PDF can be all text
-  const unicode = decodeText(bytes);
-  if ('text' in unicode) return { text: unicode.text };
-  if (detectEncoding(bytes) !== 'utf-8' || startsWith(bytes, [0xef, 0xbb, 0xbf])) return { problem: 'damaged' };
-  if (bytes.includes(0)) return { problem: 'not_a_table' };
-  const encoding = chosen ?? guessEncoding(bytes);
-  return { text: new TextDecoder(encoding).decode(bytes), encoding };
+  const text = await readTextFile(new Blob([bytes])),
+    row = undecodedLine(text);
+  if (text.includes('\0')) return { problem: 'not_a_table' };
+  return row > 0 ? { problem: 'encoding', row } : { text };
 }
 
-/** @param {Uint8Array} bytes @param {TextChoices} [choices] @returns {Promise<Table | Unreadable>} */
+/** @param {Uint8Array<ArrayBuffer>} bytes @param {TextChoices} [choices] @returns {Promise<Table | Unreadable>} */
 export async function readTableFile(bytes, choices = {}) {
   if (bytes.length > FILE_BYTES_MAX) return { problem: 'too_big' };
   if (startsWith(bytes, [0x50, 0x4b, 0x03, 0x04])) return readWorkbook(bytes, choices);
-  const decoded = decodeAnyText(bytes, choices.encoding);
-  if ('problem' in decoded) return decoded;
-  const { text, encoding } = decoded,
-    table = readText(text, choices);
-  return 'problem' in table || !encoding ? table : { ...table, encoding };
+  const decoded = await decodeText(bytes);
+  return 'problem' in decoded ? decoded : readText(decoded.text, choices);
 }

@@ -3,6 +3,7 @@
 import { useMemo, useRef, useState } from 'preact/hooks';
 import { languageName } from '../../shared/language_choice.js';
 import { ruleParts } from '../../shared/rules.js';
+import { readTextFile, undecodedLine } from '../../shared/text_input.js';
 import { Button } from '../components/button.jsx';
 import { useI18n } from '../components/context.js';
 import { Checkbox, Disclosure, TextField } from '../components/fields.jsx';
@@ -149,10 +150,12 @@ export function NewWorkshop({ page, is_first, children }) {
   async function importFile(input) {
     const file = input.files?.[0];
     if (!file || busy) return;
-    const bytes = file.size > AGENDA_BYTES_MAX ? null : new Uint8Array(await file.arrayBuffer());
+    const text = file.size > AGENDA_BYTES_MAX ? null : await readTextFile(file),
+      line = undecodedLine(text ?? '');
     input.value = ''; // so that the corrected file can be chosen again
-    if (bytes) await openCreated(api.create(bytes, placement), prepareWorkshop);
-    else setProblem(i18n.t('import_too_big'));
+    if (text === null) setProblem(i18n.t('import_too_big'));
+    else if (line > 0) setProblem(i18n.t('import_encoding', { line }));
+    else await openCreated(api.create(text, placement), prepareWorkshop);
     showForm();
   }
 

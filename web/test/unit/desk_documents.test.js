@@ -11,6 +11,7 @@ import { readAgenda } from '../../desk/paste/agenda.js';
 import { joinTexts } from '../../desk/paste/agenda_blocks.js';
 import { corrected, definitionOfPasted, wantedItems } from '../../desk/paste/pasted_items.js';
 import { IN_HEADINGS, readSheets, suggestedLayout, textOfLayout } from '../../desk/paste/sheets.js';
+import './file_reader.js';
 import { seeded } from './seeded.js';
 import { xlsxOf } from './spreadsheets.js';
 import { docxOf, paragraph, table } from './word_files.js';

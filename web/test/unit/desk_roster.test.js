@@ -9,6 +9,7 @@ import { findHeader } from '../../desk/roster/columns.js';
 import { firstChoices, importPeople } from '../../desk/roster/import_plan.js';
 import { LEFT_OUT, assignCards, peopleIn } from '../../desk/roster/people.js';
 import { readTableFile, readText } from '../../desk/roster/table_file.js';
+import './file_reader.js';
 import { csvOf, encoded, xlsxOf } from './spreadsheets.js';
 
 const groups = [
@@ -67,7 +68,6 @@ const formats = {
   CSV: (rows) => strToU8(csvOf(rows)),
   'CSV with a byte-order mark and semicolons': (rows) => strToU8(`\ufeff${csvOf(rows, ';', '\n')}`),
   'CSV with a sep line': (rows) => strToU8(`sep=;\r\n${csvOf(rows, ';')}`),
-  'Windows-1256 CSV': (rows) => encoded(csvOf(rows, ';'), 'windows-1256'),
   'UTF-16 with tabs': (rows) => utf16(csvOf(rows, '\t')),
   'CSV with Arabic-Indic digits in its groups': (rows) =>
     strToU8(csvOf(rows, ',', '\r').replace('المنطقة 2', 'المنطقة ٢')),
@@ -92,9 +92,8 @@ test('row numbers are those of the file', async () => {
     );
 });
 
-test('Western accents are recognised, and given and family names are joined', async () => {
-  const table = await readTableFile(encoded('Nom;Prénom;Société\nMuñoz;Membre;Compañía\n', 'windows-1252'));
-  assert.equal(table.encoding, 'windows-1252');
+test('given and family names are joined', async () => {
+  const table = await readTableFile(strToU8('Nom;Prénom;Société\nMuñoz;Membre;Compañía\n'));
   assert.deepEqual(
     peopleOf(table).map(({ name, org }) => [name, org]),
     [['Membre Muñoz', 'Compañía']],
@@ -291,6 +290,8 @@ test('a file that cannot be read says why', async () => {
     [workbook.slice(0, workbook.length >> 1), { problem: 'damaged' }],
     [strToU8('%PDF-1.4\n'), { problem: 'not_a_table' }],
     [Uint8Array.of(0x89, 0x50, 0x4e, 0x47, 0, 0), { problem: 'not_a_table' }],
+    [encoded(csvOf(clean, ';'), 'windows-1256'), { problem: 'encoding', row: 1 }],
+    [encoded('Name,Company\nA,B\nMuñoz,C\n', 'windows-1252'), { problem: 'encoding', row: 3 }],
     [new Uint8Array(), { problem: 'empty' }],
     [xlsxOf({ Empty: [] }), { problem: 'empty' }],
     [strToU8('Name,Company\nA,B\n"C,D\nE,F\n'), { problem: 'quotes', row: 3 }],

@@ -10,6 +10,7 @@ import { writeSpreadsheet } from '../../desk/files/spreadsheets.js';
 import { commandsFor, commandsToReuse, problemOf } from '../../desk/translations/edits.js';
 import { printedRows, wordingOf } from '../../desk/translations/printed.js';
 import { changesIn, headingOf, idOf } from '../../desk/translations/sheet.js';
+import './file_reader.js';
 import { csvOf } from './spreadsheets.js';
 
 const languages = ['ar', 'en'];
