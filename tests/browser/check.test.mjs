@@ -71,8 +71,8 @@ async function hold(folder) {
 
 const finding = () => {
   const found = document.querySelector('.finding');
-  const { verdict, flaw, entry, line, programs } = found.dataset;
-  return { verdict, flaw: flaw ?? '', entry: Number(entry ?? 0), line: Number(line ?? 0), programs: Number(programs) };
+  const { verdict, flaw, entry, line } = found.dataset;
+  return { verdict, flaw: flaw ?? '', entry: Number(entry ?? 0), line: Number(line ?? 0) };
 };
 
 class Checking {
@@ -133,11 +133,11 @@ inEachEngine('the check page from a stick', (place) => {
     const says = () => checking.page.eval(() => document.querySelector('.finding').innerText);
     // A forger's archive has a checkpoint too.
     const alone = await checking.give({ 'log.jsonl': text(kept.lines), 'checkpoint.txt': kept.checkpoint });
-    assert.deepEqual(alone, { verdict: 'unproven', flaw: '', entry: 0, line: 0, programs: 2 });
+    assert.deepEqual(alone, { verdict: 'unproven', flaw: '', entry: 0, line: 0 });
     const other = await checking.type('7K2M-94QD');
     assert.deepEqual([other.verdict, other.flaw], ['altered', 'code']);
     const found = await checking.type(` ${kept.wall.toLowerCase().replace('-', ' ')} `);
-    assert.deepEqual(found, { verdict: 'sound', flaw: '', entry: 0, line: 0, programs: 2 });
+    assert.deepEqual(found, { verdict: 'sound', flaw: '', entry: 0, line: 0 });
     assert.ok((await says()).includes(kept.wall), 'it says what it was measured by');
     for (const { id, rounds } of kept.results.items) {
       for (const { round, check, result, ballots } of rounds.filter(({ status }) => status === 'closed')) {
@@ -147,7 +147,6 @@ inEachEngine('the check page from a stick', (place) => {
             return {
               check: node.querySelector('[data-fact="check"] dd').textContent,
               ballots: node.querySelector('[data-fact="ballots"] dd').textContent,
-              verdict: node.querySelector('[data-verdict]').dataset.verdict,
               decision: node.querySelector('.decision').innerText,
               lead: [...node.querySelectorAll('[data-lead]')].map((row) => row.dataset.option).filter(Boolean),
             };
@@ -157,7 +156,6 @@ inEachEngine('the check page from a stick', (place) => {
         );
         assert.equal(card.check, check);
         assert.equal(card.ballots, String(ballots));
-        assert.equal(card.verdict, 'right', 'two programs agree');
         assert.match(card.decision, { one: /تدريب مهني/, points: /مختبر فحص/, order: /مختبر فحص/ }[id]);
         if (id !== 'order') assert.deepEqual(card.lead.sort(), [...result.winners].sort());
       }
@@ -180,10 +178,7 @@ inEachEngine('the check page from a stick', (place) => {
     await checking.give({ 'sawt.zip': kept.archive });
     assert.equal((await checking.type(kept.wall)).verdict, 'sound');
     const saved = `\ufeff${kept.lines.join('\r\n')}\r\n\r\n`;
-    for (const encoding of ['utf8', 'utf16le']) {
-      assert.equal((await checking.give({ 'log.jsonl': Buffer.from(saved, encoding) })).verdict, 'sound', encoding);
-      assert.equal(await checking.page.eval(() => document.querySelectorAll('.differences li').length), 0);
-    }
+    assert.equal((await checking.give({ 'log.jsonl': saved })).verdict, 'sound');
     assert.equal((await checking.give({ 'log.jsonl': text(kept.lines).slice(0, -40) })).verdict, 'unproven');
   });
 

@@ -13,7 +13,7 @@ import { until } from '../support/until.mjs';
 import { inEachEngine } from './room/suite.mjs';
 
 inEachEngine('the check page of a presented day', (place) => {
-  test('recounts every round in both programs, and shows ideas as text with their categories', async (t) => {
+  test('recounts every round, and shows ideas as text with their categories', async (t) => {
     const { workshop, file } = await presentedDay(t),
       { path } = scratchFolder(),
       zip = await file('hand-over.zip'),
@@ -25,14 +25,12 @@ inEachEngine('the check page of a presented day', (place) => {
     await until('the page is done', () => page.eval(() => document.body.dataset.view === 'done'));
     const found = await page.eval(() => ({
       finding: { ...document.querySelector('.finding').dataset },
-      differences: document.querySelector('.differences').textContent,
-      verdicts: [...document.querySelectorAll('.round-verdict')].map(({ dataset }) => dataset.verdict),
+      rounds: document.querySelectorAll('.round[data-status=closed]').length,
       threats: document.querySelector('[data-categories=threats]')?.parentElement.querySelector('bdi').textContent,
       text: document.body.textContent,
     }));
-    assert.deepEqual(found.finding, { verdict: 'unproven', programs: '2' });
-    assert.equal(found.differences, '');
-    assert.deepEqual(found.verdicts, ['right', 'right', 'right', 'right']);
+    assert.deepEqual(found.finding, { verdict: 'unproven' });
+    assert.equal(found.rounds, 4);
     assert.equal(found.threats, 'Cheap imports');
     assert.ok(found.text.includes(markup));
   });

@@ -181,7 +181,7 @@ inEachEngine('the comparison of workshops', (place) => {
     assert.equal((await table(page, 'themes')).length, 6);
   });
 
-  test('shows the change in a repeat vote, and the first workshop’s plan as it stands', async (t) => {
+  test('shows the change in a repeat vote, and says that files have no projects', async (t) => {
     const { day, check } = await trackedDay(t),
       { running } = day,
       copy = await create(running.ready, { copy: running.code, as: 'repeat' }),
@@ -211,9 +211,8 @@ inEachEngine('the comparison of workshops', (place) => {
         ['A common shop', '4 · 9%', '1 ✓ · 50% +41.3 (A)'],
       ],
     );
-    const [first, second] = await table(page, 'projects');
-    assert.deepEqual([first[1], second[1]], ['3', '0']);
-    assert.match(first[2], /^Done 1 ?In progress 1 ?Not started 1 ?Overdue 1$/);
+    assert.deepEqual(await table(page, 'projects'), []);
+    assert.match(await page.eval(() => document.querySelector('[data-compare=no-projects]').innerText), /start page/);
 
     await page.click('[data-act=check]');
     await until('the page verifies one log', () => page.eval(() => !!document.querySelector('[name=code]')));

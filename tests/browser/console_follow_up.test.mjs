@@ -139,8 +139,7 @@ inEachEngine(
       assert.ok(by_name.get(`sawt/${original}`) === log, 'the original is unchanged');
       const states = () =>
         page.$$eval('[data-source]', (sources) => sources.map(({ dataset }) => dataset.state).join());
-      const state = process.env.SAWT_LIBRARY === 'no' ? 'served' : 'proven';
-      await until(`both logs are ${state}`, async () => (await states()) === `${state},${state}`, { tell: states });
+      await until('both logs are proven', async () => (await states()) === 'proven,proven', { tell: states });
     });
 
     test('the console says what the groups share, what divides them and how many of each voted', async (t) => {

@@ -165,11 +165,10 @@ inEachEngine(
       });
       assert.notEqual(await page.eval(() => document.querySelector('.finding').dataset.verdict), 'altered');
       assert.deepEqual(errorsOf(page), []);
-      const counted = new Map(await cardsOf(page)),
-        alone = await page.eval(() => document.querySelector('.finding').dataset.programs === '1');
+      const counted = new Map(await cardsOf(page));
       const finding = await page.eval(() => document.querySelector('.finding').textContent);
-      assert.ok(alone || /clean start|بداية نظيفة/.test(finding), 'the reset is mentioned');
-      for (const [id] of whole) assert.ok(counted.get(id) || alone, `${id} has its result`);
+      assert.ok(/clean start|بداية نظيفة/.test(finding), 'the reset is mentioned');
+      for (const [id] of whole) assert.ok(counted.get(id), `${id} has its result`);
       assert.equal(counted.size, whole.length);
     });
   },

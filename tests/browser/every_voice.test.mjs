@@ -7,7 +7,6 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 
 import { examine } from '../../web/check/examine.js';
-import { openLibrary } from '../../web/check/library.js';
 import { compareRounds } from '../../web/recount/compare.js';
 import { channelsOf } from '../../web/recount/round.js';
 import { replay } from '../../web/recount/replay.js';
@@ -80,15 +79,9 @@ test('phones, a tablet and corrected hands are one tally, with one split, in eve
   const [verdict] = compareRounds(replay(log), results);
   assert.deepEqual([verdict.item, verdict.ballots, verdict.differences], ['one', 22, []]);
   assert.deepEqual(channelsOf(replay(log).items.get('one').rounds[0]), wanted.split);
-  if (process.env.SAWT_LIBRARY !== 'no') {
-    const library = await openLibrary(readFileSync(new URL('../../build/wasm/record.wasm', import.meta.url)));
-    const checked = await examine(new Blob([log]), { key: '', checkpoint: '' }, library, {
-      progress() {},
-    });
-    const [{ channels, result }] = checked.tallies;
-    assert.deepEqual({ split: channels, scores: result.scores }, wanted, 'on the check page');
-    assert.deepEqual(checked.verdicts[0].differences, []);
-  }
+  const [{ channels, result }] = (await examine(new Blob([log]), {})).tallies,
+    scores = Object.fromEntries(Object.entries(result.scores).map(([id, score]) => [id, numberOf(score)]));
+  assert.deepEqual({ split: channels, scores }, wanted, 'on the check page');
   results.items.find(({ id }) => id === 'one').rounds[0].channels = { phone: 5, hands: 15, tablet: 2 };
   assert.deepEqual(compareRounds(replay(log), results)[0].differences, [{ what: 'tablet', log: 3, shown: 2 }]);
   const [[round]] = describeVotes(replay(log))

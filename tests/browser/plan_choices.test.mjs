@@ -1,4 +1,4 @@
-// A tie-break in the console, the plan as adopted, and the comparison of workshops on a page without the WebAssembly library.
+// A tie-break in the console, the plan as adopted, and the comparison of workshops from the start page.
 
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
@@ -189,15 +189,13 @@ inEachEngine(
       for (const text of Object.values(marks)) assert.ok(workbook.includes(text), text);
     });
 
-    test('five workshops are compared without the library, and print on one landscape page', async (t) => {
+    test('five workshops are compared with their projects, and print on one landscape page', async (t) => {
       const { running } = (await trackedDay(t)).day,
         copies = [];
       while (copies.length < 4) copies.push(await repeatOf(t, running));
       await copies[0].desk.act('void', { item: 'priorities', option: 'water', text: 'Sample reason' });
       await copies[1].desk.act('open', { item: 'monthly' });
-      const context = await place.context(t),
-        withoutLibrary = (await running.get('/check')).replace(/(id="library"[^>]*>)[^<]*/, '$1');
-      await context.raw.route('**/check', (route) => route.fulfill({ contentType: 'text/html', body: withoutLibrary }));
+      const context = await place.context(t);
       const desk = await openStartPage(context, running);
       await desk.click('[data-act="compare"]');
       for (const { code } of [running, ...copies]) await desk.click(`[data-compare="${code}"]`);
@@ -205,13 +203,15 @@ inEachEngine(
       await savesDialog(desk, 'compare-sure');
       const page = await opened,
         count = (/** @type {string} */ selector) => page.locator(selector).count();
-      await until('all are compared', async () => (await count('[data-source][data-state="served"]')) === 5);
+      await until('all are compared', async () => (await count('[data-source][data-state="proven"]')) === 5);
       assert.equal(await count('[data-compare=themes] tbody tr'), 5, 'the reworded option has a row of its own');
       await page.click('[data-act="match"]');
       assert.deepEqual(
         await Promise.all(['[data-compare=themes] tbody tr', '[data-annulled]', '[data-open-vote]'].map(count)),
         [4, 1, 1],
       );
+      assert.equal(await count('[data-compare=projects] tbody tr:first-child .status-count'), 3);
+      assert.equal(await count('[data-compare=no-projects]'), 0);
       // Of 16 changes, only those to and from the annulled option are missing.
       assert.ok((await count('[data-change]')) >= 14);
       for (const lang of ['ar', 'en']) {

@@ -20,8 +20,8 @@ set_tests_properties(edited_agenda PROPERTIES ENVIRONMENT SAWT_PROGRAM=$<TARGET_
 add_test(NAME forgeries COMMAND ${NODE} --test ${CMAKE_CURRENT_SOURCE_DIR}/forgeries_test.mjs)
 set_tests_properties(forgeries PROPERTIES ENVIRONMENT SAWT_PROGRAM=$<TARGET_FILE:sawt>)
 
-# The one test of a page module that needs the WebAssembly library.
-add_test(NAME check_library COMMAND ${NODE} --test ${PROJECT_SOURCE_DIR}/web/test/unit/check_library.test.js)
+add_test(NAME recorded_logs COMMAND ${NODE} --test ${CMAKE_CURRENT_SOURCE_DIR}/recorded_logs_test.mjs)
+set_tests_properties(recorded_logs PROPERTIES ENVIRONMENT SAWT_PROGRAM=$<TARGET_FILE:sawt>)
 
 add_test(NAME wifi_password COMMAND ${NODE} --test ${CMAKE_CURRENT_SOURCE_DIR}/wifi_password_test.mjs)
 set_tests_properties(wifi_password PROPERTIES ENVIRONMENT SAWT_PROGRAM=$<TARGET_FILE:sawt>)

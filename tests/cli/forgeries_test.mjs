@@ -1,23 +1,20 @@
-// A log is forged in every way that came to mind, and `sawt verify` and the page that checks must say the same of it, at the same entry. The
-// page's second program, which a copy without the library has alone, sees all but what needs a signature or a yardstick.
+// A log is forged in every way that came to mind, and `sawt verify` and the page that checks must say the same of it, at the same entry.
 //
 //   SAWT_PROGRAM=… node --test tests/cli/forgeries_test.mjs
 
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 
+import { readDropped } from '../../web/check/dropped_file.js';
 import { examine } from '../../web/check/examine.js';
-import { openLibrary } from '../../web/check/library.js';
 import { createTree, leafHash, shortCode } from '../../web/shared/merkle.js';
+import '../../web/test/unit/file_reader.js';
 import { entries, logKey, seal } from '../../web/test/unit/sealed_log.js';
 import { program, scratchFolder } from '../support/program.mjs';
-
-// As in web/test/unit/check_library.test.js: who builds without the library says so.
-const library =
-  process.env.SAWT_LIBRARY === 'no' ? null : readFileSync(new URL('../../build/wasm/record.wasm', import.meta.url));
+import { foundByCommand, foundByPage } from './both_verifiers.mjs';
 
 const options = ['a', 'b'].map((id) => ({ id, text: `Café ${id}` }));
 const vote = (id) => ({ id, kind: 'vote', method: 'plurality', params: {}, title: id, options });
@@ -69,9 +66,12 @@ const swapped = (one, two) =>
   text(file.map((line, i) => (i === one - 1 ? file[two - 1] : i === two - 1 ? file[one - 1] : line)));
 const choice = (written) => (line) => line.replace('"choice":"a"', written);
 const round = (written) => (line) => line.replace('"round":1', written);
+const signed = (lines) => text([...lines, ...seal(lines, key)]);
+const signedAs = (entry, change) => signed(log.map((line, i) => (i === entry - 1 ? change(line) : line)));
+const followedBy = (event) => signed(entries([...events, event]));
 const extra = (number) => entries([{ ...ballot('two', 'v9', 'a') }])[0].replace('"entry":1', `"entry":${number}`);
 
-// What is given: the true key unless a row says otherwise. `blind`: what only a signature or a yardstick shows.
+// What is given: the true key unless a row says otherwise.
 const yours = { key: key.text };
 const changed = [
   ['a vote turned', at(ballotAt, choice('"choice":"b"'))],
@@ -105,48 +105,36 @@ const rows = [
   ['a ballot dropped', without(ballotAt), 'altered', ballotAt],
   ['two ballots dropped', without(ballotAt, ballotAt + 1), 'altered', ballotAt],
   ['the last entry dropped', without(21), 'altered', 21],
-  ['the list of leaves dropped', without(22), 'altered', null, { blind: true }],
-  ['the checkpoint dropped', without(23), 'altered', null, { blind: true }],
+  ['the list of leaves dropped', without(22), 'altered', null],
+  ['the checkpoint dropped', without(23), 'altered', null],
   ['two neighbours swapped', swapped(ballotAt, ballotAt + 1), 'altered', ballotAt],
   ['the first two entries swapped', swapped(1, 2), 'altered', 1],
   ['two ballots far apart swapped', swapped(ballotAt, 18), 'altered', ballotAt],
   ['the last entry behind the list', swapped(21, 22), 'altered', 21],
-  ['the list behind the checkpoint', swapped(22, 23), 'altered', null, { blind: true }],
+  ['the list behind the checkpoint', swapped(22, 23), 'altered', null],
   ['a ballot twice', put(file[ballotAt - 1], ballotAt), 'altered', ballotAt],
   ['the last entry twice', put(file[20], 22), 'altered', 21],
-  ['the list twice', put(list, 22), 'altered', null, { blind: true }],
-  ['the checkpoint twice', put(end, 23), 'altered', null, { blind: true }],
+  ['the list twice', put(list, 22), 'altered', null],
+  ['the checkpoint twice', put(end, 23), 'altered', null],
   ['a ballot made up', put(extra(ballotAt), ballotAt), 'altered', ballotAt],
   ['a ballot made up behind the last entry', put(extra(22), 22), 'altered', 22],
-  ['a ballot made up behind the checkpoint', text([...file, extra(22)]), 'altered', 22, { blind: true }],
+  ['a ballot made up behind the checkpoint', text([...file, extra(22)]), 'altered', 22],
   ['a line of nonsense', put('nonsense', ballotAt), 'altered', ballotAt],
   ['a leaf changed in the list', at(22, (line) => line.replace(/(leaves":"..)./, '$1_')), 'altered', null],
   ['another root in the checkpoint', text([...log, list, seal(turned, key)[1]]), 'altered', null],
-  [
-    'a signature spoilt',
-    at(23, (line) => line.replace(/.{8}\\n","type/, 'AAAAAA==\\n","type')),
-    'altered',
-    null,
-    { blind: true },
-  ],
-  [
-    'the name of another key',
-    at(23, (line) => line.replace(key.text, stranger.text)),
-    'altered',
-    null,
-    { blind: true },
-  ],
+  ['a signature spoilt', at(23, (line) => line.replace(/.{8}\\n","type/, 'AAAAAA==\\n","type')), 'altered', null],
+  ['the name of another key', at(23, (line) => line.replace(key.text, stranger.text)), 'altered', null],
   ['an old checkpoint at the end', text([...log, list, seal(log.slice(0, 13), key)[1]]), 'altered', 14],
-  ['the checkpoint of another workshop', text([...log, ...seal(log, other)]), 'altered', null, { blind: true }],
+  ['the checkpoint of another workshop', text([...log, ...seal(log, other)]), 'altered', null],
   ['a vote turned, and the list with it', text([...turned, seal(turned, key)[0], end]), 'altered', null],
-  ['all turned and signed anew', text(forged), 'altered', null, { blind: true }],
-  ['the same, against a code from the wall', text(forged), 'altered', null, { knows: { code: wall }, blind: true }],
+  ['all turned and signed anew', text(forged), 'altered', null],
+  ['the same, against a code from the wall', text(forged), 'altered', null, { knows: { code: wall } }],
   [
     'the same, against an old checkpoint',
     text(forged),
     'altered',
     null,
-    { knows: { checkpoint: key.checkpoint(log.slice(0, 13)) }, blind: true },
+    { knows: { checkpoint: key.checkpoint(log.slice(0, 13)) } },
   ],
   ['the same, against nothing', text(forged), 'unproven', null, { knows: {} }],
   [
@@ -156,19 +144,13 @@ const rows = [
     null,
     { knows: { archive: stranger } },
   ],
-  [
-    'a log cut short, against the code of the last vote',
-    text(until(13)),
-    'altered',
-    null,
-    { knows: { code: wall }, blind: true },
-  ],
+  ['a log cut short, against the code of the last vote', text(until(13)), 'altered', null, { knows: { code: wall } }],
   [
     'a log cut short, against a later checkpoint',
     text(until(13)),
     'altered',
     14,
-    { knows: { ...yours, checkpoint: key.checkpoint(log) }, blind: true },
+    { knows: { ...yours, checkpoint: key.checkpoint(log) } },
   ],
   ['a log cut short, which it cannot tell itself', text(until(13)), 'sound', null, { proven: 13 }],
   ['entries without an end', text(log), 'unproven', null, { knows: {} }],
@@ -177,9 +159,6 @@ const rows = [
   ['an empty line', put('', ballotAt), 'sound', null, { proven: 21 }],
   ['empty lines at the end', `${text(file)}\n \n`, 'sound', null, { proven: 21 }],
   ['no line feed at the end', file.join('\n'), 'sound', null, { proven: 21 }],
-  ['UTF-16', utf16(text(file)), 'sound', null, { proven: 21 }],
-  ['UTF-16, big-endian', utf16(text(file)).swap16(), 'sound', null, { proven: 21 }],
-  ['UTF-16, and a vote turned', utf16(at(ballotAt, choice('"choice":"b"'))), 'altered', ballotAt],
   ['an empty line, and a vote turned', `\n${at(ballotAt, choice('"choice":"b"'))}`, 'altered', ballotAt],
   ['a download that broke off in an entry', text(log).slice(0, -30), 'unproven', null, { knows: { code: wall } }],
   ['a download that broke off in the checkpoint', text(file).slice(0, -30), 'unproven', null],
@@ -190,8 +169,46 @@ const rows = [
     'altered',
     ballotAt,
   ],
-  ['nothing', '', 'unproven', null, { knows: {}, blind: true }],
+  ['nothing', '', 'unproven', null, { knows: {} }],
+  ['a line that is no entry, signed', signedAs(ballotAt, () => 'nonsense'), 'altered', ballotAt],
+  ['a space, signed', signedAs(ballotAt, (line) => line.replace(':', ': ')), 'altered', ballotAt],
+  ['half a character, signed', signedAs(ballotAt, choice('"choice":"\\ud800"')), 'altered', ballotAt],
+  [
+    'a ballot without its id, signed',
+    signedAs(ballotAt, (line) => line.replace(/"id":"[^"]*",/, '')),
+    'altered',
+    ballotAt,
+  ],
+  ['a ballot dropped from entries without an end', text(log.filter((_, i) => i !== ballotAt - 1)), 'altered', ballotAt],
+  [
+    'a log signed anew, against its old checkpoint and the key',
+    text(forged),
+    'altered',
+    null,
+    { knows: { ...yours, checkpoint: key.checkpoint(log) } },
+  ],
   // What is not forged.
+  [
+    'the true log, and a change to the plan, against the last code',
+    followedBy({ type: 'plan', by: 'facilitator', id: 'plan-01', base: 0, set: { 'strategy:vision': 'New' } }),
+    'sound',
+    null,
+    { knows: { code: wall }, proven: 20 },
+  ],
+  [
+    'the true log, and an annulment, against the last code',
+    followedBy({ ...act('void', 'two'), text: 'Why' }),
+    'unproven',
+    null,
+    { knows: { code: wall }, proven: 20 },
+  ],
+  [
+    'the true log, and a late ballot, against the last code',
+    followedBy(ballot('two', 'v9', 'a')),
+    'sound',
+    null,
+    { knows: { code: wall }, proven: 20 },
+  ],
   ['the true log', text(file), 'sound', null, { proven: 21 }],
   ['the true log, against a code from the wall', text(file), 'sound', null, { knows: { code: wall }, proven: 20 }],
   [
@@ -211,13 +228,7 @@ const rows = [
   ['the true log, against a receipt', text(file), 'unproven', null, { knows: { code: shortCode(leafHash(log[8])) } }],
   ['the true log, against nothing', text(file), 'unproven', null, { knows: {} }],
   ['the true log, against what lay beside it', text(file), 'unproven', null, { knows: { archive: key } }],
-  [
-    'the true log, against a code of another one',
-    text(file),
-    'altered',
-    null,
-    { knows: { code: '7K2M-94QD' }, blind: true },
-  ],
+  ['the true log, against a code of another one', text(file), 'altered', null, { knows: { code: '7K2M-94QD' } }],
 ];
 
 let folder;
@@ -242,29 +253,31 @@ function verified(forgery, { key: known, code, checkpoint, archive }) {
   assert.equal(stderr, '');
   const found = JSON.parse(stdout);
   assert.equal(status, { sound: 0, altered: 1, unproven: 2 }[found.verdict]);
-  return { verdict: found.verdict, what: found.fault?.what, entry: found.fault?.entry ?? null, proven: found.proven };
+  return foundByCommand(found);
 }
 
-/** What the page says, with the library and without. */
-async function onPage(forgery, { key: known = '', code = '', checkpoint = '', archive }, opened) {
+/** What the page says. */
+async function onPage(forgery, { key: known, code, checkpoint, archive }) {
   const note = archive ? archive.checkpoint(archive === key ? log : turned) : checkpoint;
-  const world = { progress() {} };
-  return examine(new Blob([forgery]), { key: known, code, checkpoint: note }, opened, world);
+  return foundByPage(await examine(new Blob([forgery]), { key: known, code, checkpoint: note }));
 }
 
 test('there are more than fifty forgeries', () => assert.ok(rows.filter(([, , is]) => is !== 'sound').length > 50));
 
-for (const [name, forgery, is, entry, { knows = yours, blind = false, proven = 0 } = {}] of rows) {
+for (const [name, forgery, is, entry, { knows = yours, proven = 0 } = {}] of rows) {
   test(`${name}: ${is}${entry ? `, entry ${entry}` : ''}`, async () => {
     const told = verified(forgery, knows);
-    assert.deepEqual([told.verdict, told.entry], [is, entry]);
+    assert.deepEqual([told.verdict, told.entry ?? null], [is, entry]);
     if (is !== 'altered') assert.equal(told.proven, proven);
-    if (library) {
-      const { finding } = await onPage(forgery, knows, await openLibrary(library));
-      const { verdict, fault } = finding;
-      assert.deepEqual({ verdict, what: fault?.what, entry: fault?.entry || null, proven: finding.proven }, told);
-    }
-    const { book } = await onPage(forgery, knows, null);
-    if (!blind) assert.equal(book.faults.length > 0, is === 'altered', 'what the second program sees alone');
+    assert.deepEqual(await onPage(forgery, knows), told);
   });
 }
+
+test('neither gives a verdict on a log that an editor saved as UTF-16', async () => {
+  for (const content of [utf16(text(file)), utf16(text(file)).swap16(), utf16(at(ballotAt, choice('"choice":"b"')))]) {
+    assert.deepEqual(await readDropped(new Blob([content])), { problem: 'file_encoding' });
+    const { status, stdout, stderr } = spawnSync(program, ['verify', '-'], { input: content, encoding: 'utf8' });
+    assert.deepEqual([status, stdout], [2, '']);
+    assert.match(stderr, /UTF-8/);
+  }
+});

@@ -3,12 +3,13 @@
 import assert from 'node:assert/strict';
 import { File } from 'node:buffer';
 import { spawnSync } from 'node:child_process';
-import { truncateSync, writeFileSync } from 'node:fs';
+import { readFileSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
 import { readDropped } from '../../web/check/dropped_file.js';
 import { examine } from '../../web/check/examine.js';
+import '../../web/test/unit/file_reader.js';
 import { entries, logKey, seal } from '../../web/test/unit/sealed_log.js';
 import { agendaOf, poll } from '../support/agenda.mjs';
 import { need } from '../support/packages.mjs';
@@ -73,8 +74,7 @@ test('a file that is not a log is not called altered', async () => {
     const { status, stderr } = verify(saved(content));
     assert.equal(status, 2);
     assert.match(stderr, /is not a Sawt log/);
-    const world = { progress() {} };
-    assert.equal((await examine(new Blob([content]), { key: '', checkpoint: '' }, null, world)).end, 'not-a-log');
+    assert.equal((await examine(new Blob([content]), {})).end, 'not-a-log');
   }
 });
 
@@ -84,10 +84,10 @@ test('a key or checkpoint may bring spaces, direction marks and Windows line end
   for (const pasted of [`${key.text} `, `\u200e${key.text}\u200f`, `\u00a0\u202a${key.text}\u202c\r\n`])
     assert.equal(verify(file, ['--key', pasted]).status, 0, pasted);
   assert.equal(verify(file, ['--checkpoint', ` \u200e${checkpoint}\r\n`]).status, 0);
-  const utf16 = (text) => Buffer.from(`\ufeff${text}`, 'utf16le'),
-    as_files = ['--key', saved(utf16(key.text), 'key'), '--checkpoint', saved(utf16(checkpoint), 'checkpoint')];
+  const marked = (text, encoding) => Buffer.from(`\ufeff${text}`, encoding),
+    as_files = ['--key', saved(marked(key.text), 'key'), '--checkpoint', saved(marked(checkpoint), 'checkpoint')];
   assert.equal(JSON.parse(verify(file, [...as_files, '--json']).stdout).kept_checkpoint_matches, true);
-  assert.deepEqual(await dropped(utf16(checkpoint)), { checkpoint: key.checkpoint(lines) });
+  assert.deepEqual(await dropped(marked(checkpoint, 'utf16le')), { checkpoint: key.checkpoint(lines) });
 });
 
 const MAIL_PROGRAMS = {
@@ -107,16 +107,21 @@ test('a checkpoint that a mail program reformatted still proves the log, and sti
     const mailed = reformat(key.checkpoint(lines));
     assert.equal(verify(saved(log), ['--checkpoint', mailed]).status, 0, name);
     assert.equal(verify(forged, ['--checkpoint', mailed]).status, 1, name);
-    assert.ok('checkpoint' in (await dropped(mailed)), name);
+    const { checkpoint } = await dropped(mailed),
+      onPage = async (text) => (await examine(new Blob([text]), { key: key.text, checkpoint })).finding;
+    assert.equal((await onPage(log)).kept_matches, true, name);
+    assert.equal((await onPage(readFileSync(forged))).verdict, 'altered', name);
   }
 });
 
-test('a damaged checkpoint cannot be read, and says nothing against the log', () => {
+test('a damaged checkpoint cannot be read, and says nothing against the log', async () => {
   const whole = key.checkpoint(lines);
   for (const damaged of [whole.slice(0, -20), whole.replace('\n3\n', '\n2\n'), whole.split('\u2014')[0], 'Dear\nall']) {
     const { status, stdout, stderr } = verify(saved(log), ['--key', key.text, '--checkpoint', damaged]);
     assert.deepEqual([status, stdout], [2, ''], damaged);
     assert.match(stderr, /the checkpoint cannot be read/);
+    const { finding } = await examine(new Blob([log]), { key: key.text, checkpoint: damaged });
+    assert.deepEqual([finding.verdict, finding.bad_checkpoint], ['unproven', true], damaged);
   }
 });
 

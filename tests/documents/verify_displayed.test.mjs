@@ -95,6 +95,21 @@ function verifiedView(book, results, welcome) {
   return list.root.innerHTML;
 }
 
+/** What each round's card says, without the explanations, which only the server words. */
+function cardTexts(welcome) {
+  const state = reduce(empty, welcome);
+  return welcome.workshop.items
+    .filter(({ kind }) => kind === 'vote')
+    .flatMap((item) =>
+      item.rounds.map(({ round }) => {
+        const card = createRoundCard(i18n);
+        card.update(state, item, round, { status: 'right', verdicts: [] });
+        for (const part of card.root.querySelectorAll('[hidden], .why, .chart-note, .bar-why')) part.remove();
+        return [...card.root.children].map(({ textContent }) => textContent);
+      }),
+    );
+}
+
 /** The log and the welcome with only one vote, and the votes that it replaces or that its reasons are about. */
 function narrowed(book, { type, workshop, tallies }, vote) {
   const items = [vote, ...workshop.items.filter(({ id }) => [vote.replaces, vote.params?.reasons?.vote].includes(id))],
@@ -155,9 +170,12 @@ async function checkWorkshop(workshop) {
       lie = withChange(welcome, path, vote.rounds[at].paper === 'only' ? undefined : 'only');
     assert.ok(verifiedView(own, listed, lie) === null, `${vote.id} passes with a false paper mode`);
   }
-  const offline = await examine(log, { key: '', checkpoint: '' }, null, { progress() {} }),
-    labelsOf = ({ revealed, stands, rounds }) => [revealed, stands, rounds.map(({ notices = [] }) => notices.length)];
-  assert.deepEqual(offline.workshop.items.map(labelsOf), votes.map(labelsOf), 'the offline page without its library');
+  const offline = await examine(log, {});
+  assert.deepEqual(
+    cardTexts({ ...offline, type: page.welcome.type }),
+    cardTexts(page.welcome),
+    'the verification page',
+  );
   assert.deepEqual(
     votes.flatMap((vote) => unnoticedChanges(...narrowed(book, page.welcome, vote), listed)),
     [],

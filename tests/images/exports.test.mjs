@@ -5,7 +5,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 
-import { unzipOne } from '../../web/check/zip.js';
+import { readDropped } from '../../web/check/dropped_file.js';
 import { compareRounds } from '../../web/recount/compare.js';
 import { replay } from '../../web/recount/replay.js';
 import { paragraphsOf, unzipped } from '../plan/word_file.mjs';
@@ -93,7 +93,7 @@ test('the ZIP has every image that the log refers to, and can be verified and re
   const verified = await runAsync(['verify', path, '--key', day.workshop.log_key]);
   assert.equal(verified.code, 0, verified.stderr);
 
-  const book = replay(await (await unzipOne(new Blob([zip]), 'log.jsonl')).text()),
+  const book = replay(await (await readDropped(new File([zip], 'all.zip'))).log.text()),
     results = JSON.parse(await day.file('results'));
   assert.deepEqual([book.newer, book.faults, book.refusals, book.participants], [0, [], [], 7]);
   assert.deepEqual(

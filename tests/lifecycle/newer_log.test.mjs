@@ -2,11 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 
 import { examine } from '../../web/check/examine.js';
-import { openLibrary } from '../../web/check/library.js';
 import { entries, logKey, seal } from '../../web/test/unit/sealed_log.js';
 import { server } from '../browser/room/suite.mjs';
 import { agendaOf, poll } from '../support/agenda.mjs';
@@ -38,17 +36,8 @@ for (const [name, entry, events] of logs)
       ['unproven', null, entry, undefined],
     );
 
-    const onPage = (library) =>
-      examine(new Blob([input]), { key: key.text, checkpoint: '' }, library, {
-        progress() {},
-      });
-    const alone = await onPage(null);
-    assert.deepEqual([alone.book.newer, alone.book.faults, alone.workshop], [entry, [], null]);
-    if (process.env.SAWT_LIBRARY === 'no') return;
-    const { finding, workshop } = await onPage(
-      await openLibrary(readFileSync(new URL('../../build/wasm/record.wasm', import.meta.url))),
-    );
-    assert.deepEqual([finding.verdict, finding.newer, workshop], ['unproven', entry, null]);
+    const { finding, workshop } = await examine(new Blob([input]), { key: key.text });
+    assert.deepEqual([finding.verdict, finding.fault, finding.newer, workshop], ['unproven', null, entry, undefined]);
   });
 
 test('a workshop declares a log version only if its agenda needs one', async (t) => {

@@ -1,14 +1,13 @@
 // The page that recounts a log without a server, /check: one file that also works from a stick, from file://. Whoever drops a downloaded log
 // in sees what it comes to, counted here, and if it was altered the first entry that does not fit.
 //
-// Hooks that tests and other programs may rely on:
+// Hooks for tests:
 //   [data-view]     on <body>: empty, busy, done, unreadable (the file), failed (the page)
 //   [data-verdict]  on the finding: sound, altered, unproven; [data-flaw], [data-entry], [data-line] beside it of an altered log
-//   [data-programs] on the finding: 2, or 1 where the library does not run
 //   [data-item], [data-round] on a round's card, as on the records page; [data-why] on a line of what was refused
 //   [data-act]      choose, language, theme; input[type=file], input[name=code], input[name=key]
 // With #compare it compares several logs instead. [data-view] is then empty, busy or done, and there are:
-//   [data-source]   on each file, with [data-state]: busy, proven, unproven, served, excluded; input[name=anchor]
+//   [data-source]   on each file, with [data-state]: busy, proven, unproven, excluded; input[name=anchor]
 //   [data-compare]  excluded, workshops, themes, projects
 
 import { words } from '#words/core+result+sheet+notices+notice_details+pages+costs+plan+downloads+reasons+records+check';
@@ -22,7 +21,7 @@ import { createComparePage } from './compare/compare_page.js';
 import { createComparison } from './compare/comparison.js';
 import { receiveFromOpener } from './compare/hand_off.js';
 import { readDropped } from './dropped_file.js';
-import { examineFile, hasLibrary, isUnreadable } from './examine_file.js';
+import { examineFile, isUnreadable } from './examine_file.js';
 import { createPage } from './page.js';
 
 /** @typedef {{name: string, text: string}} Note */
@@ -106,7 +105,7 @@ async function start() {
     if (!examined) return;
     if (examined.end === 'not-a-log')
       return set({ view: 'empty', log: null, stranger: { problem: 'file_unknown', name: log.name } });
-    i18n.setWorkshop(examined.workshop);
+    i18n.setWorkshop(examined.workshop ?? null);
     set({ view: 'done', examined });
   } catch (error) {
     console.warn(error);
@@ -144,5 +143,5 @@ function draw() {
 }
 
 window.addEventListener('hashchange', draw);
-if (location.hash === '#compare') void receiveFromOpener(comparison.add, hasLibrary);
+if (location.hash === '#compare') receiveFromOpener(comparison.add);
 draw();

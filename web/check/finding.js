@@ -1,21 +1,18 @@
 // What was found, in one sentence, and what it rests on.
 
-import { differenceLines } from '../records/difference_lines.js';
 import { formatDate } from '../shared/dates.js';
 import { el, keyed, setAttr, setShown, setText } from '../shared/dom.js';
 
 /** @typedef {import('./examine.js').Examined} Examined */
-/** @typedef {import('./library.js').Finding} Finding */
-/** @typedef {import('../shared/store.js').State} State */
+/** @typedef {import('./verdict.js').Finding} Finding */
 
-/** @param {Examined} examined @returns {number} the first entry that needs a newer version of Sawt, or 0 */
-const newerEntry = ({ finding, signatures }) => (finding ?? signatures)?.newer ?? 0;
-
-/** The first sentence. @param {'sound'|'altered'|'unproven'} verdict @param {Finding | null} finding */
-function headline(verdict, finding) {
-  if (finding?.fault?.what === 'code') return 'flaw_code';
-  if (verdict === 'unproven' && finding?.bad_checkpoint) return 'is_bad_checkpoint';
-  if (verdict !== 'unproven' || !finding?.entries) return `is_${verdict}`;
+/** The first sentence. @param {Finding} finding */
+function headline(finding) {
+  const { verdict } = finding;
+  if (finding.newer) return 'is_newer';
+  if (finding.fault?.what === 'code') return 'flaw_code';
+  if (verdict === 'unproven' && finding.bad_checkpoint) return 'is_bad_checkpoint';
+  if (verdict !== 'unproven' || !finding.entries) return `is_${verdict}`;
   if (finding.cut_off) return 'is_cut_off';
   if (finding.proven > 0) return 'is_partly';
   return finding.covered > 0 ? 'is_signed' : 'is_unproven';
@@ -36,46 +33,32 @@ export function createFinding(i18n) {
   const sentence = el('p', { class: 'verdict-sentence' }),
     lines = el('ul', { class: 'basis' }),
     facts = el('dl', { class: 'round-facts' }),
-    differences = el('ul', { class: 'differences' }),
     took = el('p', { class: 'soft small' });
-  const root = el(
-    'section',
-    { class: 'card verdict finding', 'aria-live': 'polite' },
-    sentence,
-    lines,
-    differences,
-    facts,
-    took,
-  );
+  const root = el('section', { class: 'card verdict finding', 'aria-live': 'polite' }, sentence, lines, facts, took);
 
-  /** @param {Examined | null} examined @param {State | null} state */
-  function update(examined, state) {
-    setShown(root, examined !== null);
-    if (!examined) return;
-    const finding = examined.finding ?? examined.signatures ?? null,
-      verdict = finding?.verdict ?? 'unproven',
-      fault = finding?.fault;
+  /** @param {Examined | null} examined */
+  function update(examined) {
+    const { finding, took_ms = 0 } = examined ?? {};
+    setShown(root, finding !== undefined);
+    if (!finding) return;
+    const { verdict, fault, newer } = finding;
     setAttr(root, 'data-verdict', verdict);
-    setAttr(root, 'data-programs', examined.finding ? 2 : 1);
     setAttr(root, 'data-flaw', fault?.what ?? null);
     setAttr(root, 'data-entry', fault?.entry || null);
     setAttr(root, 'data-line', fault?.line || null);
-    const newer = newerEntry(examined);
     setAttr(root, 'data-newer', newer || null);
-    setText(sentence, i18n.t(newer ? 'is_newer' : headline(verdict, finding), reach(finding)));
+    setText(sentence, i18n.t(headline(finding), reach(finding)));
     keyed(
       lines,
-      newer ? [i18n.t('newer_why', { entry: newer })] : basis(examined),
+      newer ? [i18n.t('newer_why', { entry: newer })] : basisOf(finding),
       (line) => line,
       (line) => el('li', { dir: 'auto' }, line),
     );
     keyed(
       facts,
       [
-        ...(finding && verdict !== 'altered' && finding.entries > 0
-          ? [['root', i18n.t('root_code'), finding.code]]
-          : []),
-        ...(finding?.key && verdict !== 'altered' ? [['key', i18n.t('key_is'), finding.key]] : []),
+        ...(verdict !== 'altered' && finding.entries > 0 ? [['root', i18n.t('root_code'), finding.code]] : []),
+        ...(finding.key && verdict !== 'altered' ? [['key', i18n.t('key_is'), finding.key]] : []),
       ],
       ([name]) => name,
       ([name]) => el('div', { 'data-fact': name }, el('dt'), el('dd', { class: 'code' })),
@@ -84,24 +67,17 @@ export function createFinding(i18n) {
         setText(node.children[1], value);
       },
     );
-    keyed(
-      differences,
-      state ? differenceLines(i18n, state, examined.verdicts) : [],
-      (line) => line,
-      (line) => el('li', { dir: 'auto' }, line),
-    );
-    setShown(differences, differences.childElementCount > 0);
-    setText(took, i18n.t('took', { s: examined.took_ms / 1000 }));
+    setText(took, i18n.t('took', { s: took_ms / 1000 }));
   }
 
-  /** How far it is proven, in the reader's time. @param {Finding | null} finding */
+  /** How far it is proven, in the reader's time. @param {Finding} finding */
   const reach = (finding) => ({
-    entry: finding?.proven ?? 0,
-    time: formatDate(i18n, 1000 * Math.max(0, finding?.until ?? 0), { dateStyle: 'long', timeStyle: 'short' }),
+    entry: finding.proven,
+    time: formatDate(i18n, 1000 * finding.until, { dateStyle: 'long', timeStyle: 'short' }),
   });
 
   /** What the verdict is measured by, so that its reader can tell whether that came from elsewhere. @param {Finding} finding @returns {string[]} */
-  const yardsticks = ({ codes = [], key, key_from_file, kept_matches, earlier_signers = [] }) => [
+  const yardsticks = ({ codes, key, key_from_file, kept_matches, earlier_signers }) => [
     ...codes.map(({ code, entry, receipt }) => i18n.t(receipt ? 'by_receipt' : 'by_code', { code, entry })),
     ...earlier_signers.map(({ key: earlier, entries }) =>
       i18n.t('by_earlier_server', { key: earlier, entry: entries }),
@@ -110,35 +86,17 @@ export function createFinding(i18n) {
     ...(kept_matches ? [i18n.t('kept_ok')] : []),
   ];
 
-  /** @param {Examined} examined @returns {string[]} */
-  function basis({ finding, signatures, book, verdicts }) {
-    if (finding) return basisOf(finding, verdicts);
-    const [fault] = book?.faults ?? [];
-    if (fault)
-      return [i18n.t(`fault_${fault.reason.replace(/-/g, '_')}`, { line: fault.line }), i18n.t('altered_no_results')];
-    if (!signatures) return [];
-    return [...basisOf(signatures, verdicts), ...(signatures.verdict === 'altered' ? [] : [i18n.t('one_program')])];
-  }
-
-  /** @param {Finding} finding @param {Examined['verdicts']} verdicts @returns {string[]} */
-  function basisOf(finding, verdicts) {
+  /** @param {Finding} finding @returns {string[]} */
+  function basisOf(finding) {
     const { fault, counts } = finding;
     if (fault?.what === 'code') return [i18n.t('code_no_results')];
-    if (finding.verdict === 'altered') {
-      // The audit's own words say more, in English; they stand beside the sentence where that is the reader's language.
-      const place =
-        fault?.what === 'checkpoint' || (fault?.what === 'missing' ? !fault.entry : !fault?.line)
-          ? 'flaw_checkpoint'
-          : `flaw_${fault?.what}`;
+    if (fault)
       return [
-        i18n.t(place, { entry: fault?.entry ?? 0, line: fault?.line ?? 0 }),
-        ...(i18n.lang === 'en' && fault?.text ? [`${fault.text}.`] : []),
+        i18n.t(`flaw_${fault.what}`, { entry: fault.entry, line: fault.line }),
         ...(finding.resaved ? [i18n.t('resaved_why')] : []),
         i18n.t('altered_no_results'),
       ];
-    }
-    const wrong = verdicts.some((verdict) => verdict.differences.length > 0),
-      twice = verdicts.length;
+    if (finding.entries === 0) return advice(finding).map((key) => i18n.t(key));
     return [
       ...advice(finding).map((key) => i18n.t(key)),
       ...(finding.resaved ? [i18n.t('resaved_why')] : []),
@@ -147,19 +105,14 @@ export function createFinding(i18n) {
         ? [i18n.t('unproven_updates', { n: finding.unproven_updates })]
         : []),
       ...(finding.reset ? [i18n.t('reset_note', finding.reset)] : []),
-      ...(wrong ? [i18n.t('twice_wrong')] : twice > 0 ? [i18n.t('twice_right', { n: twice })] : []),
-      ...(counts
-        ? [
-            [
-              i18n.t('joins_n', { n: counts.joins }),
-              i18n.t('acts_n', { n: counts.acts }),
-              i18n.t('taken_n', { n: counts.ballots }),
-              ...(counts.replaced > 0 ? [i18n.t('replaced_n', { n: counts.replaced })] : []),
-            ].join(' · '),
-          ]
-        : []),
-      ...(counts?.papers ? [i18n.t('notice_paper', { n: counts.papers })] : []),
-      ...(Object.keys(finding.refused ?? {}).length === 0 && counts ? [i18n.t('not_counted_none')] : []),
+      [
+        i18n.t('joins_n', { n: counts.joins }),
+        i18n.t('acts_n', { n: counts.acts }),
+        i18n.t('taken_n', { n: counts.ballots }),
+        ...(counts.replaced > 0 ? [i18n.t('replaced_n', { n: counts.replaced })] : []),
+      ].join(' · '),
+      ...(counts.papers > 0 ? [i18n.t('notice_paper', { n: counts.papers })] : []),
+      ...(finding.refused.size === 0 ? [i18n.t('not_counted_none')] : []),
     ];
   }
 

@@ -145,13 +145,13 @@ export function createPage({ i18n, theme, take, bring }) {
             empty,
             /** @type {any} */ ({
               type: WELCOME,
-              entry: done.book?.entries,
+              entry: done.finding?.entries,
               workshop: done.workshop,
               tallies: done.tallies,
             }),
           )
         : null;
-      finding.update(done, state);
+      finding.update(done);
       // On a phone, the finding for a new file would be below the screen.
       if (done && desk.log !== shown_log) finding.root.firstElementChild?.scrollIntoView({ block: 'nearest' });
       if (done) shown_log = desk.log;
@@ -159,17 +159,19 @@ export function createPage({ i18n, theme, take, bring }) {
       if (!done || !state) return;
       setWords(title, i18n.pick(state.workshop?.title));
       showSampleLabel(sample, i18n, state.workshop);
-      other.update(i18n.t('not_counted_other'), done.finding?.refused?.[''] ?? []);
-      setShown(/** @type {Element} */ (other.root.parentElement), (done.finding?.refused?.[''] ?? []).length > 0);
+      const refused = done.finding?.refused.get('') ?? [];
+      other.update(i18n.t('not_counted_other'), refused);
+      setShown(/** @type {Element} */ (other.root.parentElement), refused.length > 0);
       drawRounds(done, state);
     },
   };
 
   /** @param {Examined} done @param {import('../shared/store.js').State} state */
-  function drawRounds({ verdicts, finding: found }, state) {
+  function drawRounds({ finding: found }, state) {
+    // With this status every card shows its check code. There is no second count to give a verdict on.
     const check = /** @type {import('../records/checker.js').Check} */ ({
-      status: verdicts.every((one) => one.differences.length === 0) ? 'right' : 'wrong',
-      verdicts,
+      status: 'right',
+      verdicts: [],
       book: null,
       at: 1,
     });
@@ -191,7 +193,7 @@ export function createPage({ i18n, theme, take, bring }) {
         cards.get(node)?.card.update(state, item, round, check);
         cards
           .get(node)
-          ?.refusals.update(i18n.t('not_counted'), round === item.round ? (found?.refused?.[item.id] ?? []) : []);
+          ?.refusals.update(i18n.t('not_counted'), round === item.round ? (found?.refused.get(item.id) ?? []) : []);
       },
     );
   }

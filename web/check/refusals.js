@@ -2,7 +2,7 @@
 
 import { el, keyed, setAttr, setShown, setText } from '../shared/dom.js';
 
-/** @typedef {import('./library.js').Refused} Refused */
+/** @typedef {import('./activity.js').Refused} Refused */
 
 /** @param {import('../shared/i18n.js').I18n} i18n @param {'h2'|'h4'} heading */
 export function createRefusals(i18n, heading) {
@@ -21,8 +21,9 @@ export function createRefusals(i18n, heading) {
         ({ why }) => why,
         () => el('li', null, el('b'), ' ', el('span', { class: 'soft small' })),
         (node, { why, many, first }) => {
+          const reason = i18n.t(`why_${why.replace(/-/g, '_')}`, {}, i18n.t('why_bad_act'));
           setAttr(node, 'data-why', why);
-          setText(node.children[0], i18n.t('why_line', { why: i18n.t(`why_${why.replace(/-/g, '_')}`), many }));
+          setText(node.children[0], i18n.t('why_line', { why: reason, many }));
           setText(
             node.children[1],
             [

@@ -1,43 +1,33 @@
-// Checks a log's signatures and check codes where the WebAssembly library is missing. It reaches the verdict of `sawt verify`, but
-// says less about where a log was altered. Pure.
+// Checks the signatures of a log file, of the servers that it was on before, and of a checkpoint that the reader kept. Pure.
 
-import { fromBase64, sameBytes } from '../shared/bytes.js';
-import { createTree, nodeHash, shortCode } from '../shared/merkle.js';
-import { openCheckpoint, readNoteKey } from '../shared/signed_note.js';
+import { fromBase64, toHex } from '../shared/bytes.js';
+import { openCheckpoint, readCheckpoint, readNoteKey } from '../shared/signed_note.js';
+import { faultOf, matches } from './alteration.js';
 
-/** @typedef {import('./library.js').Finding} Finding */
 /** @typedef {import('../shared/signed_note.js').Checkpoint} Checkpoint */
+/**
+ * @typedef {object} Signatures
+ * @property {Checkpoint | null} signed the file's own checkpoint
+ * @property {Checkpoint | null} kept the reader's
+ * @property {boolean} is_kept_damaged that says nothing against the log
+ * @property {string | null} key whose signature was found right
+ * @property {{key: string, entries: number}[]} earlier_signers
+ * @property {import('./alteration.js').Fault | null} fault
+ */
 
-/** Entries that change no result, so that a check code from before them still proves the results. */
-const KEEPS_RESULTS = new Set(
-  'workshop format join ask upvote show freeze thaw countdown refused move lock unlock archive unarchive project questions moderate chart'.split(
-    ' ',
-  ),
-);
-
-/** @param {string} typed @returns {string[] | null} null unless it is whole check codes */
-function readCodes(typed) {
-  const letters = typed
-    .replace(/[\u0660-\u0669\u06f0-\u06f9]/gu, (digit) => String(digit.charCodeAt(0) % 16))
-    .toUpperCase()
-    .replace(/[^0-9A-Z]/gu, '')
-    .replace(/O/gu, '0')
-    .replace(/[IL]/gu, '1');
-  if (letters === '' || letters.length % 8 !== 0 || letters.includes('U')) return null;
-  return (letters.match(/.{8}/gu) ?? []).map((code) => `${code.slice(0, 4)}-${code.slice(4)}`);
-}
-
-/** @param {Uint8Array[]} leaves at least one @returns {Uint8Array} */
-function rootOf(leaves) {
-  if (leaves.length === 1) return leaves[0];
-  const half = 2 ** Math.floor(Math.log2(leaves.length - 1));
-  return nodeHash(rootOf(leaves.slice(0, half)), rootOf(leaves.slice(half)));
-}
+/** Origin, size, root and signature, without what separates them. */
+const CHECKPOINT_PARTS = /(sawt\/\d{6})(\d+)([A-Za-z\d+/]{43}=)\1([A-Za-z\d+/]{91}=)/;
 
 /** @param {string} note @param {string} key_text @returns {Checkpoint | null} null unless that key has signed it */
 function signedBy(note, key_text) {
   const key = readNoteKey(key_text),
     point = 'problem' in key ? key : openCheckpoint(note, key);
+  return 'problem' in point ? null : point;
+}
+
+/** @param {string} note @returns {Checkpoint | null} what it says, whoever signed it */
+function unverified(note) {
+  const point = readCheckpoint(note.slice(0, note.lastIndexOf('\n\n') + 1));
   return 'problem' in point ? null : point;
 }
 
@@ -48,110 +38,50 @@ const transfersIn = (note) =>
     return { key, point: own.split('\n')[3] === 'transfer' ? signedBy(own, key) : null };
   });
 
-/** @param {import('./library.js').Knows} knows */
-export function createSignatureCheck(knows) {
-  const typed = knows.code ? readCodes(knows.code) : [],
-    codes = (typed ?? []).map((code) => ({ code, entry: 0, receipt: false })),
-    tree = createTree();
-  /** @type {Uint8Array[]} */
-  const leaves = [];
-  /** @type {number[]} */
-  const times = [];
-  /** @type {number[]} */
-  const project_updates = [];
-  /** @type {{key: string, note: string} | null} */
-  let closing = null;
-  let last_vote = 0,
-    has_runoff = false,
-    has_end = false,
-    is_misplaced = false;
+/** Restores a checkpoint that a mail program quoted or rewrapped. @param {string} text */
+function restored(text) {
+  const [, origin, size, root, signature] = CHECKPOINT_PARTS.exec(text.replace(/[^A-Za-z\d+/=]/g, '')) ?? [],
+    bytes = fromBase64(signature);
+  return (
+    bytes && { note: `${origin}\n${size}\n${root}\n\n\u2014 ${origin} ${signature}\n`, id: toHex(bytes.subarray(0, 4)) }
+  );
+}
 
-  /** @param {string} line @param {any} entry */
-  function addEntry(line, entry) {
-    const leaf = tree.add(line),
-      at = leaves.push(leaf),
-      is_reveal = entry.type === 'reveal' || entry.type === 'hide';
-    times.push(Date.parse(entry.at) / 1000);
-    has_runoff ||= line.includes('"runoff_of"');
-    if (is_reveal ? has_runoff : !KEEPS_RESULTS.has(entry.type)) last_vote = at;
-    if (entry.type === 'project') project_updates.push(at);
-    for (const one of codes)
-      if (one.code === shortCode(tree.root())) Object.assign(one, { entry: at, receipt: false });
-      else if (one.entry === 0 && one.code === shortCode(leaf)) Object.assign(one, { entry: at, receipt: true });
-  }
+/**
+ * A wrong signature that claims to be the log's means that the text was damaged. Another key's may mean that the log was signed again.
+ * @param {string} text @param {string} key of the log; '' if it is unknown @param {string[]} earlier_keys
+ * @returns {Checkpoint | 'damaged' | 'foreign'}
+ */
+function readKept(text, key, earlier_keys) {
+  const copy = restored(text),
+    notes = copy ? [copy.note, text] : [text],
+    points = notes.flatMap((note) =>
+      key ? [key, ...earlier_keys].map((one) => signedBy(note, one)) : [unverified(note)],
+    );
+  return points.find(Boolean) ?? (!copy || copy.id === key.split('+')[1] ? 'damaged' : 'foreign');
+}
 
-  /** @param {import('../recount/replay.js').Recount} book @param {boolean} cut_off @returns {Finding} */
-  function finish(book, cut_off) {
-    const fits = (/** @type {Checkpoint | null} */ point) =>
-      point?.origin.endsWith(`/${book.code}`) === true &&
-      point.size > 0 &&
-      point.size <= leaves.length &&
-      sameBytes(rootOf(leaves.slice(0, point.size)), point.root);
-    const signed = closing && signedBy(closing.note, closing.key),
-      transfers = transfersIn(closing?.note ?? ''),
-      signers = [...transfers, ...(closing ? [{ key: closing.key, point: signed }] : [])],
-      own = signers.filter(({ key }) => key === knows.key),
-      keys = [knows.key, ...signers.map(({ key }) => key)],
-      kept = knows.checkpoint ? (keys.map((key) => signedBy(knows.checkpoint, key)).find(Boolean) ?? null) : undefined;
-    const is_end_wrong = closing
-      ? signed?.size !== leaves.length ||
-        !signers.every(({ point }) => fits(point)) ||
-        (!!knows.key && own.length === 0)
-      : has_end && !cut_off;
-    const has_added_ballot = book.refusals.some(({ reason }) => reason === 'card-needed'),
-      flaw = [
-        (is_end_wrong || is_misplaced || has_added_ballot || (!cut_off && kept && !fits(kept))) && 'checkpoint',
-        !cut_off && codes.some(({ entry }) => entry === 0) && 'code',
-      ].find(Boolean);
-    const proven = cut_off
-        ? 0
-        : Math.max(
-            0,
-            ...own.map(({ point }) => point?.size ?? 0),
-            ...codes.map((one) => (one.receipt ? 0 : one.entry)),
-          ),
-      reaches = proven > 0 && proven >= last_vote && book.newer === 0 && kept !== null;
-    return {
-      verdict: flaw || book.faults.length > 0 ? 'altered' : reaches ? 'sound' : 'unproven',
-      ...{
-        entries: leaves.length,
-        covered: signed?.size ?? 0,
-        proven,
-        until: times[(proven || leaves.length) - 1] || -1,
-      },
-      ...{ codes: codes.filter(({ entry }) => entry > 0), code: shortCode(tree.root()) },
-      ...{ resaved: book.resaved, cut_off, not_a_log: false, newer: book.faults.length > 0 ? 0 : book.newer },
-      ...{ key: (signed && closing?.key) ?? null, key_from_file: closing?.key !== knows.key },
-      ...{ kept_matches: !!kept && fits(kept), bad_checkpoint: kept === null },
-      earlier_signers: transfers.map(({ key, point }) => ({ key, entries: point?.size ?? 0 })),
-      unproven_updates: project_updates.filter((at) => at > proven).length,
-      ...(flaw && { fault: { what: flaw, entry: 0, line: 0, text: '' } }),
-    };
-  }
-
-  const key = knows.key ? readNoteKey(knows.key) : {};
+/** @param {import('./log_file.js').LogFile} file @param {import('./verdict.js').Anchors} anchors @returns {Signatures} */
+export function checkSignatures(file, anchors) {
+  const { signature } = file,
+    transfers = transfersIn(signature?.note ?? ''),
+    earlier_keys = transfers.map(({ key }) => key),
+    // The key of an earlier server cannot have signed the end of this file.
+    key = (earlier_keys.includes(anchors.key) ? '' : anchors.key) || (signature?.key ?? ''),
+    signed = signature?.key === key ? signedBy(signature.note, key) : null,
+    brought = anchors.checkpoint ? readKept(anchors.checkpoint, key, earlier_keys) : null,
+    kept = typeof brought === 'string' ? null : brought;
+  const is_trailer_wrong = signature ? !signed : file.before_trailer !== null && !file.cut_off,
+    is_transfer_wrong = transfers.some(({ point }) => !point || !matches(file, point)),
+    is_of_other_log = [signed, kept].some((point) => point && point.origin !== `sawt/${file.book.code}`),
+    is_wrong =
+      is_trailer_wrong || is_transfer_wrong || brought === 'foreign' || (is_of_other_log && file.book.code !== '');
   return {
-    /** With what the reader typed. @type {{problem?: string, of?: 'key' | 'code'}} */
-    begun: typed
-      ? { ...('problem' in key && { problem: String(key.problem), of: 'key' }) }
-      : { problem: 'is no check code', of: 'code' },
-    /** @param {string} raw the next line, without its line feed */
-    add(raw) {
-      const line = raw.replace(/^\ufeff|\r$/gu, '');
-      if (line.trim() === '') return;
-      /** @type {any} */
-      let entry = {};
-      try {
-        entry = JSON.parse(line) ?? {};
-      } catch {
-        // The recount reports it.
-      }
-      const is_end = entry.type === 'leaves' || entry.type === 'checkpoint';
-      is_misplaced ||= closing !== null || (has_end && !is_end);
-      has_end ||= is_end;
-      if (entry.type === 'checkpoint') closing = { key: String(entry.key), note: String(entry.note) };
-      if (!is_end) addEntry(line, entry);
-    },
-    finish,
+    signed,
+    kept,
+    is_kept_damaged: brought === 'damaged',
+    key: signed || kept ? key || null : null,
+    earlier_signers: transfers.map((one) => ({ key: one.key, entries: one.point?.size ?? 0 })),
+    fault: is_wrong ? faultOf('checkpoint') : null,
   };
 }

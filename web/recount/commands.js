@@ -43,7 +43,7 @@ export function act(book, context, entry, code) {
   if (entry.id !== undefined) context.ids.add(`act ${entry.id}`);
   if (entry.type === 'add') return add(book, context, entry);
   if (entry.type === 'agenda') return change(book, context, entry.what);
-  if (entry.type === 'reset') return reset(book, context, entry.what);
+  if (entry.type === 'reset') return reset(book, context, entry);
   if (entry.type === 'reveal' || entry.type === 'hide') return reveal(book.items.get(entry.item), entry);
   if (NOT_COUNTED.includes(entry.type)) return null;
   if (entry.type === 'lock' || entry.type === 'unlock') return turnLock(context, entry);
@@ -438,8 +438,8 @@ function change(book, context, what) {
   return null;
 }
 
-/** A clean start after a test: nobody has joined, and the votes that were open have new ids. @param {Recount} book @param {Context} context @param {any} what */
-function reset(book, context, what) {
+/** A clean start after a test: nobody has joined, and the votes that were open have new ids. @param {Recount} book @param {Context} context @param {any} entry */
+function reset(book, context, { what, entry }) {
   const rounds = [...book.items.values()].flatMap((item) => item.rounds),
     ballots = rounds.map((round) =>
       [...round.hands.values()].reduce((sum, hands) => sum + hands, votersOf(round).size),
@@ -450,6 +450,7 @@ function reset(book, context, what) {
   const items = what.items.map((/** @type {any} */ one) => made(withWordLanguages(one, context), context.weights));
   if (items.some(({ id }) => book.settled.has(id))) return 'bad-act';
   book.items = new Map(items.map((item) => [item.id, followMeeting(book, context, item)]));
+  book.reset = { entry, ballots: (book.reset?.ballots ?? 0) + total(ballots) };
   context.participants.clear();
   context.named.clear();
   context.merge_order = [];

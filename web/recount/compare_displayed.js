@@ -59,7 +59,7 @@ const differencesOf = (expected, displayed) =>
 const optionTexts = (vote) => vote?.options?.map((/** @type {Members} */ { id, text }) => ({ id, text }));
 
 /** The vote as the log has it. @param {Item} item @returns {Members} */
-function expectedVote(item) {
+export function expectedVote(item) {
   const { ballot, form, unit, has_shares } = METHODS[item.method],
     chart = chartLayoutOf(item.method, item.own ?? {}, item.options.length, decides(item) && !item.approving),
     quorums = item.rounds.map((round) => String(exact(rulesIn(item, round).quorum ?? 0))),

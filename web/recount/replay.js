@@ -114,7 +114,8 @@ const NAME_BYTES_MAX = 320;
  * @property {Map<string, import('../shared/wire.js').Secrecy>} settled by the ids of votes that were open at some time
  * @property {Refusal[]} refusals entries that the rules refuse at their place: kept in the log, not counted
  * @property {Fault[]} faults lines that cannot be part of a sound log
- * @property {boolean} resaved an editor put a byte-order mark or Windows line ends into the file; it was read without them
+ * @property {boolean} is_sample
+ * @property {{entry: number, ballots: number}} [reset] the last clean start, and the ballots that all of them cleared
  * @property {number} newer the first entry that needs a newer version of Sawt, from which on nothing was replayed; 0 if there is none
  */
 
@@ -139,8 +140,10 @@ export const summaryOf = ({ entries, faults, newer, refusals }) => ({
   refused: refusals.length,
 });
 
-/** The same line by line, for a file that is too large for one piece. @param {number} [upTo] */
-export function createReplay(upTo = Infinity) {
+/** @typedef {(book: Recount, entry: any, outcome: {refusal: string | null, changes_runoff: boolean}) => void} Observer called after each entry */
+
+/** The same line by line, for a file that is too large for one piece. @param {number} [upTo] @param {Observer} [observe] */
+export function createReplay(upTo = Infinity, observe) {
   /** @type {Context} */
   const context = {
     ...headOf({}),
@@ -164,7 +167,7 @@ export function createReplay(upTo = Infinity) {
     context,
     refusals: [],
     faults: [],
-    resaved: false,
+    is_sample: false,
     newer: 0,
   };
   const tree = createTree(),
@@ -172,19 +175,12 @@ export function createReplay(upTo = Infinity) {
   /** @type {Uint8Array[]} */
   const leaves = [];
   let number = 0,
-    full = false,
-    windows = false;
+    full = false;
   return {
+    book,
     /** @param {string} line the next one, without its line feed */
     add(line) {
       number += 1;
-      // An editor that saves a log anew treats all its lines alike.
-      if (number === 1) {
-        windows = line.endsWith('\r');
-        book.resaved = windows || line.startsWith('\ufeff');
-        line = line.replace(/^\ufeff/, '');
-      }
-      if (windows) line = line.replace(/\r$/, '');
       if (/^[ \t\r]*$/.test(line) || full) return;
       /** @type {any} */
       let entry;
@@ -216,8 +212,10 @@ export function createReplay(upTo = Infinity) {
         return void book.faults.push({ line: number, reason: 'not-json' });
       }
       if (reason !== null) book.refusals.push({ entry: entry.entry, type: entry.type, item: entry.item, reason });
-      else if (entry.type !== 'ballot' && entry.type !== 'sealed') updateRunoffs(book.items, entry.item);
+      const is_ballot = entry.type === 'ballot' || entry.type === 'sealed',
+        changes_runoff = reason === null && !is_ballot && updateRunoffs(book.items, entry.item);
       if (reason === null && entry.type === 'open') hidden_text.noteOpening(book.items, entry);
+      observe?.(book, entry, { refusal: reason, changes_runoff });
     },
     finish() {
       hidden_text.replaceIn(book.items);
@@ -253,6 +251,7 @@ function apply(book, context, entry, code) {
     if (book.code !== '') return 'bad-act';
     book.code = entry.code;
     book.title = entry.agenda.title;
+    book.is_sample = entry.agenda.sample === true;
     Object.assign(context, headOf(entry.agenda));
     for (const what of entry.agenda.items ?? [])
       book.items.set(what.id, followMeeting(book, context, made(withWordLanguages(what, context), context.weights)));

@@ -20,18 +20,20 @@ export const nodeHash = (left, right) => sha256(joinedBytes([NODE, left, right])
 export function createTree() {
   /** @type {{size: number, hash: Uint8Array}[]} */
   const peaks = [];
+  /** @param {Uint8Array} leaf the hash of an entry */
+  function addLeaf(leaf) {
+    let peak = { size: 1, hash: leaf };
+    while (peaks.length > 0 && peaks[peaks.length - 1].size === peak.size) {
+      const { hash } = peaks.splice(-1)[0];
+      peak = { size: 2 * peak.size, hash: nodeHash(hash, peak.hash) };
+    }
+    peaks.push(peak);
+    return leaf;
+  }
   return {
+    addLeaf,
     /** @param {string} line an entry, without its line feed @returns {Uint8Array} its leaf */
-    add(line) {
-      const leaf = leafHash(line);
-      let peak = { size: 1, hash: leaf };
-      while (peaks.length > 0 && peaks[peaks.length - 1].size === peak.size) {
-        const { hash } = peaks.splice(-1)[0];
-        peak = { size: 2 * peak.size, hash: nodeHash(hash, peak.hash) };
-      }
-      peaks.push(peak);
-      return leaf;
-    },
+    add: (line) => addLeaf(leafHash(line)),
     root() {
       if (peaks.length === 0) return sha256(new Uint8Array());
       return peaks.map((peak) => peak.hash).reduceRight((right, left) => nodeHash(left, right));

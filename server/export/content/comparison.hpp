@@ -1,4 +1,4 @@
-// What the comparison of workshops needs of one workshop, for a page without the WebAssembly library. Pure.
+// One workshop's results and plan, for the comparison of workshops and the console's translations. Pure.
 #pragma once
 
 #include <sawt/workshop.hpp>

@@ -132,9 +132,7 @@ async function verifyInBrowser(workshop, context, log, key) {
     'the verification page is done',
     () => document.body.dataset.view === 'done' && document.querySelector('.finding').dataset.verdict,
   );
-  if (finding === 'unproven' && !existsSync(join(top, 'build/wasm/record.wasm')))
-    reportSkip('signatures on the verification page', 'the WebAssembly library is not built');
-  else faults.compare('verification', 'verification page', finding, 'sound');
+  faults.compare('verification', 'verification page', finding, 'sound');
   faults.compare('verification', 'verification page: rounds', await page.eval(readRounds), expected);
   await screens.lookAt('verification page', page, 'verified');
   return page;

@@ -1,6 +1,6 @@
 // The logs of a comparison. It verifies them one after another, which limits the memory that it needs.
 
-import { cleanPasted } from '../../shared/text_input.js';
+import { cleanPasted, readTextFile } from '../../shared/text_input.js';
 import { readDropped } from '../dropped_file.js';
 import { examineFile, isUnreadable } from '../examine_file.js';
 import { dayOf } from './csv.js';
@@ -15,7 +15,7 @@ const MATCHES_BYTES_MAX = 1024 * 1024;
  * @typedef {object} Source
  * @property {number} id
  * @property {File} log
- * @property {import('./served_results.js').Served} [served] its results, if the server counted them
+ * @property {import('./summary.js').Served} [served] if the log came from this server
  * @property {string} anchor a check code or a log key, as typed
  * @property {string} vote the id of the vote that the user chose to compare; '' for the plan's
  * @property {import('./summary.js').Summary | import('./summary.js').Problem | null} found null until it is verified
@@ -24,7 +24,7 @@ const MATCHES_BYTES_MAX = 1024 * 1024;
 /** @param {File} file @returns {Promise<Match[] | null>} null unless it is a file of matches */
 async function matchesIn(file) {
   try {
-    return file.size > MATCHES_BYTES_MAX ? null : readMatches(JSON.parse(await file.text()));
+    return file.size > MATCHES_BYTES_MAX ? null : readMatches(JSON.parse(await readTextFile(file)));
   } catch {
     return null;
   }
@@ -50,11 +50,9 @@ export function createComparison({ storage, changed }) {
   async function read({ log, anchor, served }, signal) {
     try {
       const typed = cleanPasted(anchor),
-        knows = { checkpoint: '', ...(typed.includes('+') ? { key: typed } : { key: '', code: typed }) },
-        examined = await examineFile({ log, knows, served, with_plan: true }, () => {}, signal);
-      if (!examined) return null;
-      if (examined.end === 'done' && !examined.finding) return { problem: 'compare_no_library' };
-      return { ...summarise(examined, () => examined.plan, dayOf(new Date())), is_served: served !== undefined };
+        knows = typed.includes('+') ? { key: typed } : { code: typed },
+        examined = await examineFile({ log, knows }, () => {}, signal);
+      return examined && summarise(examined, served, dayOf(new Date()));
     } catch (error) {
       console.warn(error);
       return { problem: isUnreadable(error) ? 'unreadable_file' : 'page_failed' };

@@ -1,5 +1,7 @@
 // The comparison as a spreadsheet file: a column for each workshop. Pure.
 
+import Papa from 'papaparse';
+
 import { toNumber } from '../../shared/numbers.js';
 import { STATUSES, verificationOf } from './summary.js';
 import { baselinesOf, changeOf, optionsOf } from './themes.js';
@@ -33,11 +35,8 @@ export const hasSeveralWordings = (i18n, theme) =>
  * @param {Cell} cell @param {boolean} decimal_comma
  */
 function field(cell, decimal_comma) {
-  if (typeof cell === 'number') return decimal_comma ? String(cell).replace('.', ',') : String(cell);
-  const text = (cell ?? '')
-    .replace(/[\u202a-\u202e\u2066-\u2069]/g, '')
-    .replace(/(^|[,;\t\r\n])(?=[ "]*[=+@-])/g, "$1'");
-  return text === '' ? '' : `"${text.replace(/"/g, '""')}"`;
+  if (typeof cell === 'number') return decimal_comma ? String(cell).replace('.', ',') : cell;
+  return cell?.replace(/[\u202a-\u202e\u2066-\u2069]/g, '').replace(/(^|[,;\t\r\n])(?=[ "]*[=+@-])/g, "$1'");
 }
 
 /** @param {I18n} i18n @param {import('./themes.js').Column[]} columns @param {import('./themes.js').Theme[]} themes */
@@ -51,7 +50,7 @@ export function comparisonCsv(i18n, columns, themes) {
   const cost =
     (bound, total = 'cost') =>
     ({ workshop: { projects } }) => {
-      const amount = projects[total]?.[bound];
+      const amount = projects?.[total]?.[bound];
       return amount === undefined ? null : toNumber(amount);
     };
   const rows = [
@@ -64,16 +63,16 @@ export function comparisonCsv(i18n, columns, themes) {
     row('vote', ({ vote }) => vote && i18n.pick(vote.title).text),
     row('ballots', ({ vote }) => vote?.ballots),
     row('turnout_percent', ({ vote }) => percent(vote?.voters ? vote.ballots / vote.voters : null)),
-    row('projects', ({ workshop }) => workshop.projects.count),
+    row('projects', ({ workshop }) => workshop.projects?.count),
     ...[...STATUSES, 'overdue'].map((name) =>
-      row(name.replace('-', '_'), ({ workshop }) => workshop.projects.by_status?.[name]),
+      row(name.replace('-', '_'), ({ workshop }) => workshop.projects?.by_status?.[name]),
     ),
     row('cost_above', cost('above')),
     row('cost_upto', cost('upto')),
-    row('currency', ({ workshop }) => workshop.projects.money),
-    row('uncosted', ({ workshop }) => workshop.projects.uncosted),
+    row('currency', ({ workshop }) => workshop.projects?.money),
+    row('uncosted', ({ workshop }) => workshop.projects?.uncosted),
     row('baseline', (_, at) => columns[baselines[at]]?.workshop.code),
-    ...(columns.some(({ workshop }) => workshop.projects.approved_cost)
+    ...(columns.some(({ workshop }) => workshop.projects?.approved_cost)
       ? [row('approved_above', cost('above', 'approved_cost')), row('approved_upto', cost('upto', 'approved_cost'))]
       : []),
     ...themes.flatMap((theme) => {
@@ -95,5 +94,6 @@ export function comparisonCsv(i18n, columns, themes) {
       ),
   ];
   const decimal_comma = i18n.lang === 'fr' || i18n.lang === 'es';
-  return `\ufeff${rows.map((cells) => `${cells.map((cell) => field(cell, decimal_comma)).join(decimal_comma ? ';' : ',')}\r\n`).join('')}`;
+  const fields = rows.map((cells) => cells.map((cell) => field(cell, decimal_comma)));
+  return `\ufeff${Papa.unparse(fields, { delimiter: decimal_comma ? ';' : ',' })}\r\n`;
 }

@@ -13,6 +13,7 @@ import { toNumber } from '../../shared/numbers.js';
  * @property {boolean} is_carried it came from an earlier vote, so its id says nothing outside its workshop
  */
 /** @typedef {{problem: string, entry?: number}} Problem the key of a message, and the first wrong entry of an altered log */
+/** @typedef {{voters: number, plan: any}} Served what the server adds from `comparison.json`, because the recount has no plan */
 /**
  * @typedef {object} Vote the official round of a closed vote with options
  * @property {string} id
@@ -40,22 +41,21 @@ import { toNumber } from '../../shared/numbers.js';
  * @property {number} created seconds since 1970
  * @property {number} entries
  * @property {boolean} is_proven
- * @property {boolean} [is_served] the server counted it
  * @property {number} unproven_updates
  * @property {number} participants
  * @property {Vote[]} votes
  * @property {T[]} open_votes their titles
  * @property {string} priorities the id of the vote that adopted the plan's objectives; '' if there is none
- * @property {Projects} projects
+ * @property {Projects | null} projects null unless the server gave the plan
  */
 
-/** @param {Summary} workshop @returns {'proven' | 'unproven' | 'served'} */
-export const verificationOf = ({ is_proven, is_served }) => (is_served ? 'served' : is_proven ? 'proven' : 'unproven');
+/** @param {Summary} workshop @returns {'proven' | 'unproven'} */
+export const verificationOf = ({ is_proven }) => (is_proven ? 'proven' : 'unproven');
 
 export const STATUSES = ['done', 'in-progress', 'not-started', 'dropped'];
 
-/** @param {import('../../shared/wire.js').Item} item @param {import('../../shared/wire.js').Tally[]} tallies @returns {Vote[]} */
-function voteOf(item, tallies) {
+/** @param {import('../../shared/wire.js').Item} item @param {import('../../shared/wire.js').Tally[]} tallies @param {string[]} carried @returns {Vote[]} */
+function voteOf(item, tallies, carried) {
   const round = item.rounds?.find((one) => one.round === (item.stands ?? item.round)),
     tally = tallies.find((one) => one.item === item.id && one.round === round?.round),
     result = tally?.result;
@@ -63,19 +63,20 @@ function voteOf(item, tallies) {
     return [];
   const base = item.form?.shares ? toNumber(result.base.value) : 0,
     adopted = result.decision?.is === 'opinion' ? [] : (result.decision?.options ?? []);
+  const isCarried = (/** @type {string} */ id) => carried.includes(`${item.id}/${id}`);
   /** @type {Standing[]} */
   const options = [];
   for (const tier of result.ranking) {
     const rank = options.length + 1;
-    for (const { id, text, from } of item.options ?? []) {
+    for (const { id, text } of item.options ?? []) {
       if (![tier].flat().includes(id) || round.void_options?.[id]) continue;
       const share = base > 0 ? toNumber(result.scores[id] ?? 0) / base : null;
-      options.push({ id, text, rank, share, adopted: adopted.includes(id), is_carried: from !== undefined });
+      options.push({ id, text, rank, share, adopted: adopted.includes(id), is_carried: isCarried(id) });
     }
   }
-  for (const { id, text, from } of item.options ?? [])
+  for (const { id, text } of item.options ?? [])
     if (round.void_options?.[id])
-      options.push({ id, text, rank: null, share: null, adopted: false, is_carried: from !== undefined });
+      options.push({ id, text, rank: null, share: null, adopted: false, is_carried: isCarried(id) });
   const { id, title, method = '', params = {} } = item,
     { ballots } = tally,
     voters = tally.attendance?.of ?? 0;
@@ -106,33 +107,33 @@ function projectsOf(plan, today) {
 
 /**
  * @param {import('../examine.js').Examined} examined
- * @param {() => any} readPlan of the same log
+ * @param {Served | undefined} served
  * @param {string} today
  * @returns {Summary | Problem}
  */
-export function summarise({ end, finding, workshop, tallies, verdicts }, readPlan, today) {
+export function summarise({ end, finding, workshop, tallies = [], overview }, served, today) {
   if (end === 'bad-code' || end === 'bad-key') return { problem: 'compare_bad_anchor' };
   if (finding?.newer) return { problem: 'compare_newer' };
   if (finding?.fault?.what === 'code') return { problem: 'compare_other_code' };
   if (finding?.fault?.entry) return { problem: 'compare_altered_at', entry: finding.fault.entry };
   if (finding?.verdict === 'altered') return { problem: 'compare_altered' };
-  if (end !== 'done' || !finding || !workshop) return { problem: 'compare_no_log' };
-  if (verdicts.some(({ differences }) => differences.length > 0)) return { problem: 'compare_counts_differ' };
-  const plan = readPlan();
+  if (end !== 'done' || !finding || !workshop || !overview) return { problem: 'compare_no_log' };
   return {
     code: workshop.code,
     title: workshop.title,
     is_sample: workshop.sample,
-    created: finding.created ?? 0,
+    created: finding.created,
     entries: finding.entries,
     is_proven: finding.verdict === 'sound',
-    unproven_updates: finding.unproven_updates ?? 0,
-    participants: finding.voters ?? 0,
+    unproven_updates: finding.unproven_updates,
+    participants: served?.voters ?? overview.participants,
     // The winner of a runoff is already adopted in the vote that it settles.
-    votes: workshop.items.filter(({ runoff_of }) => !runoff_of).flatMap((item) => voteOf(item, tallies)),
+    votes: workshop.items
+      .filter(({ runoff_of }) => !runoff_of)
+      .flatMap((item) => voteOf(item, tallies, overview.carried)),
     open_votes: workshop.items.filter(({ status }) => status === 'open').map(({ title }) => title),
-    priorities: plan.item ?? '',
-    projects: projectsOf(plan, today),
+    priorities: served?.plan.item ?? overview.priorities,
+    projects: served ? projectsOf(served.plan, today) : null,
   };
 }
 

@@ -208,6 +208,7 @@ function projectTable(i18n, columns) {
   const heads = ['workshop', 'projects', 'progress', 'cost'].map((key) => [i18n.t(`compare_${key}`)]),
     rows = columns.map((column, at) => {
       const { projects } = column.workshop;
+      if (!projects) return row(workshopName(i18n, column, at), [['–'], ['–'], ['–']]);
       return row(workshopName(i18n, column, at), [
         [i18n.number(projects.count)],
         progressCell(i18n, projects),
@@ -232,5 +233,8 @@ export const comparisonTables = (i18n, columns, themes, matching) => [
   ...(columns.length > 0 ? [workshopTable(i18n, columns)] : []),
   matching,
   ...(themes.length > 0 ? [themeTable(i18n, columns, themes)] : []),
-  ...(columns.some(({ workshop }) => workshop.projects.count > 0) ? [projectTable(i18n, columns)] : []),
+  ...(columns.some(({ workshop }) => workshop.projects?.count) ? [projectTable(i18n, columns)] : []),
+  ...(columns.some(({ workshop }) => !workshop.projects)
+    ? [el('p', { class: 'soft small screen-only', 'data-compare': 'no-projects' }, i18n.t('compare_no_projects'))]
+    : []),
 ];

@@ -10,17 +10,16 @@ import { Note, UserText } from '../components/text.jsx';
 export const COMPARED = { least: 2, most: 10 };
 const READY_WITHIN_MS = 60_000;
 
-/** @param {Window} page @returns {Promise<{has_library: boolean} | null>} null unless it asks for the logs in time */
+/** @param {Window} page @returns {Promise<boolean>} whether it asks for the logs in time */
 function whenReady(page) {
   const signal = timeoutSignal(READY_WITHIN_MS);
   return new Promise((resolve) => {
     /** @param {MessageEvent} event */
     function hear({ source, origin, data }) {
-      if (source === page && origin === location.origin && data?.type === 'sawt-compare-ready')
-        resolve({ has_library: data.has_library !== false });
+      if (source === page && origin === location.origin && data?.type === 'sawt-compare-ready') resolve(true);
     }
     addEventListener('message', hear, { signal });
-    signal.addEventListener('abort', () => resolve(null));
+    signal.addEventListener('abort', () => resolve(false));
   });
 }
 
@@ -35,11 +34,11 @@ export const openCompareDialog = (page, workshops) =>
 function CompareDialog({ page: { t, i18n, api }, workshops }) {
   const [ticked, setTicked] = useState(/** @type {Record<string, boolean>} */ ({}));
 
-  /** The results come before the log, which then has all the entries that they count. @param {Listed} workshop @param {boolean} has_library */
-  async function load(workshop, has_library) {
-    const served = has_library ? undefined : await api.comparison(workshop),
+  /** The page recounts the log, but has the plan and the attendance from the server. @param {Listed} workshop */
+  async function load(workshop) {
+    const { voters, plan } = await api.comparison(workshop),
       text = await api.log(workshop);
-    return { name: i18n.pick(workshop.title).text, text, key: logKeyIn(text), served };
+    return { name: i18n.pick(workshop.title).text, text, key: logKeyIn(text), served: { voters, plan } };
   }
 
   async function run() {
@@ -51,7 +50,7 @@ function CompareDialog({ page: { t, i18n, api }, workshops }) {
     try {
       const ready = await whenReady(page);
       if (!ready) throw new Error(t('compare_blocked'));
-      const logs = await Promise.all(chosen.map((workshop) => load(workshop, ready.has_library)));
+      const logs = await Promise.all(chosen.map(load));
       page.postMessage({ type: 'sawt-compare', logs }, location.origin);
     } catch (error) {
       page.close();

@@ -76,8 +76,8 @@ test('the CSV file keeps text from running as a formula, numbers as numbers, and
   /** @type {any} */
   const i18n = { lang: 'fr', t: (/** @type {string} */ key) => key, pick: (/** @type {string} */ text) => ({ text }) };
   const lines = comparisonCsv(i18n, columns, themesOf(columns, [])).split('\r\n');
-  assert.ok(lines.includes(`"'=1+1;'@x ""y""";"compare_share_percent";62,5;50;`));
-  assert.ok(lines.includes(`"'=1+1;'@x ""y""";"compare_change_points";;-12,5;`));
+  assert.ok(lines.includes(`"'=1+1;'@x ""y""";compare_share_percent;62,5;50;`));
+  assert.ok(lines.includes(`"'=1+1;'@x ""y""";compare_change_points;;-12,5;`));
 });
 
 test('a file of matches with another shape is not taken', () => {
@@ -174,7 +174,12 @@ function summaryOf(code, scores, round) {
     };
   /** @type {any} */
   const examined = {
-    ...{ end: 'done', finding: {}, verdicts: [], tallies: ['v', 'runoff'].map((item) => ({ item, round: 1, result })) },
+    ...{
+      end: 'done',
+      finding: {},
+      overview: { carried: [] },
+      tallies: ['v', 'runoff'].map((item) => ({ item, round: 1, result })),
+    },
     workshop: {
       code,
       items: [
@@ -184,7 +189,7 @@ function summaryOf(code, scores, round) {
       ],
     },
   };
-  return summarise(examined, () => ({ objectives: [] }), '2028-03-15');
+  return summarise(examined, undefined, '2028-03-15');
 }
 
 test('an annulled option stays in the comparison, and the others keep their changes', () => {
@@ -216,10 +221,7 @@ test('an open vote, and the first wrong entry of an altered log, are named', () 
   assert.deepEqual(summaryOf('1', { A: 10 }).open_votes, ['Later']);
   /** @type {any} */
   const altered = { end: 'done', finding: { verdict: 'altered', fault: { what: 'changed', entry: 7 } } };
-  assert.deepEqual(
-    summarise(altered, () => null, ''),
-    { problem: 'compare_altered_at', entry: 7 },
-  );
+  assert.deepEqual(summarise(altered, undefined, ''), { problem: 'compare_altered_at', entry: 7 });
 });
 
 test('a project is overdue after its deadline, unless it is done or dropped', () => {
@@ -228,8 +230,8 @@ test('a project is overdue after its deadline, unless it is done or dropped', ()
     { status: 'in-progress', by: '2028-03' },
   ];
   const summary = summarise(
-    { end: 'done', finding: { verdict: 'sound' }, workshop: { items: [] }, tallies: [], verdicts: [] },
-    () => ({ tracked: true, objectives: [{ projects }] }),
+    { end: 'done', finding: { verdict: 'sound' }, workshop: { items: [] }, overview: {} },
+    { voters: 0, plan: { tracked: true, objectives: [{ projects }] } },
     '2028-03-15',
   );
   assert.deepEqual(summary.projects.by_status, { 'not-started': 1, 'in-progress': 2, done: 1, dropped: 1, overdue: 2 });

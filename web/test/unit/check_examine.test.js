@@ -1,17 +1,11 @@
-// The library as the check page carries it, against logs that are made here: it must find them sound, count them as the second program does,
-// and name the place of every kind of change.
+// The verification page's verifier, against logs that are made here: it must find them sound, count them, and name the place of every
+// kind of change.
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
-import { test as each } from 'node:test';
+import { test } from 'node:test';
 
 import { examine } from '../../check/examine.js';
-import { openLibrary } from '../../check/library.js';
 import { canonical, entries, logKey, seal } from './sealed_log.js';
 
-// ./dev library makes it, and ./dev test extended calls that first. Who builds without it tests without it, and only by saying so.
-const skip = process.env.SAWT_LIBRARY === 'no';
-const program = skip ? new Uint8Array() : readFileSync(new URL('../../../build/wasm/record.wasm', import.meta.url));
-const test = (/** @type {string} */ name, /** @type {() => Promise<void>} */ run) => each(name, { skip }, run);
 const key = logKey('482913');
 
 const options = ['A', 'B', 'C'].map((id) => ({ id, text: id }));
@@ -80,21 +74,15 @@ const events = [
 const lines = entries(events),
   sealed = [...lines, ...seal(lines, key)];
 
-const world = { progress() {} };
 /** @param {string[]} file @param {{key?: string, checkpoint?: string}} [knows] the true key, unless a test says otherwise */
 async function examined(file, knows = { key: key.text }, end = '\n') {
-  const found = await examine(
-    new Blob([file.join('\n') + end]),
-    { key: '', checkpoint: '', ...knows },
-    await openLibrary(program),
-    world,
-  );
+  const found = await examine(new Blob([file.join('\n') + end]), knows);
   assert.equal(found?.end, 'done');
   return found;
 }
 
 test('a sound log: who signed, what it comes to, and what was refused', async () => {
-  const { finding, verdicts, tallies, workshop } = await examined(sealed);
+  const { finding, tallies, workshop } = await examined(sealed);
   assert.equal(finding.verdict, 'sound');
   assert.deepEqual(
     [finding.entries, finding.covered, finding.key, finding.key_from_file],
@@ -107,34 +95,25 @@ test('a sound log: who signed, what it comes to, and what was refused', async ()
     acts: 5,
     ballots: 40 + 1 + 10 + spellings.length,
     replaced: 1,
-    repeated: 0,
+    papers: 0,
   });
-  assert.deepEqual(finding.refused, {
+  assert.deepEqual(Object.fromEntries(finding.refused), {
     dots: [
-      { why: 'closed', many: 1, first: [347] },
       { why: 'not-open', many: 1, first: [302] },
-      { why: 'over-cap', many: 1, first: [345] },
+      { why: 'invalid-ballot', many: 1, first: [345] },
+      { why: 'closed', many: 1, first: [347] },
     ],
-    irv: [{ why: 'unknown-option', many: 1, first: [359] }],
+    irv: [{ why: 'invalid-ballot', many: 1, first: [359] }],
   });
   assert.equal(workshop.title.ar, 'عينة للفحص');
   const [dots, irv] = tallies;
   assert.equal(dots.result.turnout.ballots, 40);
   assert.deepEqual(irv.result.winners, ['C']);
-  assert.match(dots.explained.how.en, /5 points/);
-  // Two programs that share no line.
   assert.deepEqual(
-    verdicts.map(({ item, differences }) => [item, differences]),
-    [
-      ['dots', []],
-      ['irv', []],
-      ['cloud', []],
-    ],
-  );
-  assert.deepEqual(
-    verdicts.map(({ ballots }) => ballots),
+    tallies.map(({ ballots }) => ballots),
     [40, 10, spellings.length],
   );
+  assert.equal(workshop.sample, true);
   assert.match(workshop.items[0].check, /^[0-9A-Z]{4}-[0-9A-Z]{4}$/);
 });
 
@@ -144,9 +123,9 @@ test('words are gathered by the tables of Unicode that the server uses', async (
   assert.deepEqual(
     Object.entries(scores).sort(),
     [
-      ['strasse', 5],
-      ['الجودة', 3],
-      ['οδοσ', 2],
+      ['strasse', '5'],
+      ['الجودة', '3'],
+      ['οδοσ', '2'],
     ].sort(),
   );
 });
@@ -170,13 +149,8 @@ for (const [flaw, alter] of Object.entries(alterations)) {
     for (const at of [1, 7, 255, 256, 304, lines.length - 2]) {
       const { finding, workshop, tallies } = await examined(alter(at));
       assert.equal(finding.verdict, 'altered');
-      assert.deepEqual(
-        [finding.fault.what, finding.fault.entry],
-        [flaw, at + 1],
-        `${flaw} at ${at + 1}: ${finding.fault.text}`,
-      );
-      assert.equal(workshop, null);
-      assert.deepEqual(tallies, [], 'results of an altered log are not shown');
+      assert.deepEqual([finding.fault.what, finding.fault.entry], [flaw, at + 1], `${flaw} at ${at + 1}`);
+      assert.deepEqual([workshop, tallies], [undefined, undefined], 'results of an altered log are not shown');
     }
   });
 }
@@ -188,16 +162,10 @@ test('one byte anywhere is named at its entry, whatever it makes of the line', a
     at = (at * 7919 + 104729) % whole.length;
     const spoilt = Buffer.from(whole);
     spoilt[at] ^= 1 + (i % 7);
-    const { finding } = await examine(
-      new Blob([spoilt]),
-      { key: '', checkpoint: '' },
-      await openLibrary(program),
-      world,
-    );
+    const { finding } = await examine(new Blob([spoilt]), {});
     const place = whole.subarray(0, at).filter((byte) => byte === 10).length + 1;
     assert.equal(finding.verdict, 'altered', `byte ${at}`);
-    if (place <= lines.length && whole[at] !== 10)
-      assert.equal(finding.fault.entry, place, `byte ${at}: ${finding.fault.text}`);
+    if (place <= lines.length && whole[at] !== 10) assert.equal(finding.fault.entry, place, `byte ${at}`);
   }
 });
 
@@ -225,32 +193,11 @@ test('another key is not believed, and a text that is none is told', async () =>
   const other = logKey('482913', 3);
   assert.equal((await examined(sealed, { key: other.text })).finding.verdict, 'altered');
   assert.equal((await examined([...lines, ...seal(lines, other)], { key: key.text })).finding.verdict, 'altered');
-  const wrong = await examine(
-    new Blob(sealed),
-    { key: 'sawt/482913', checkpoint: '' },
-    await openLibrary(program),
-    world,
-  );
+  const wrong = await examine(new Blob(sealed), { key: 'sawt/482913' });
   assert.equal(wrong?.end, 'bad-key');
 });
 
-test('without the library the second program counts alone, and says where a log is spoilt', async () => {
-  const alone = (file) => examine(new Blob([file.join('\n')]), { key: '', checkpoint: '' }, null, world);
-  const { finding, workshop, tallies } = await alone(lines);
-  assert.equal(finding, null);
-  assert.equal(workshop.code, '482913');
-  assert.deepEqual(
-    tallies.map(({ item, result }) => [item, Boolean(result)]),
-    [
-      ['dots', true],
-      ['irv', true],
-      ['cloud', true],
-    ],
-  );
-  assert.equal((await alone(lines.filter((_, i) => i !== 9))).book.faults[0].line, 10);
-});
-
-test('a secret vote is counted by both programs from what was opened, and has no result before the last of it', async () => {
+test('a secret vote is counted from what was opened, and has no result before the last of it', async () => {
   const kept = vote('kept', 'plurality', {}, { options, secrecy: 'secret' });
   const numbers = Array.from({ length: 7 }, (_, i) => i);
   const day = entries([
@@ -275,49 +222,13 @@ test('a secret vote is counted by both programs from what was opened, and has no
       ballot: { choice: options[i % 3].id },
     })),
   ]);
-  const { finding, verdicts, tallies, workshop } = await examined([...day, ...seal(day, key)]);
+  const { finding, tallies, workshop } = await examined([...day, ...seal(day, key)]);
   assert.equal(finding.verdict, 'sound');
-  assert.deepEqual([finding.counts.ballots, finding.counts.replaced, finding.refused], [8, 1, {}]);
-  assert.deepEqual(tallies[0].result.scores, { A: 3, B: 2, C: 2 });
-  assert.deepEqual(
-    verdicts.map(({ differences }) => differences),
-    [[]],
-  );
+  assert.deepEqual([finding.counts.ballots, finding.counts.replaced, finding.refused.size], [8, 1, 0]);
+  assert.deepEqual(tallies[0].result.scores, { A: '3', B: '2', C: '2' });
   assert.match(workshop.items[0].check, /^[0-9A-Z]{4}-[0-9A-Z]{4}$/);
 
   const early = day.slice(0, -1),
     before = await examined([...early, ...seal(early, key)]);
   assert.deepEqual([before.tallies[0].result, before.workshop.items[0].check], [undefined, undefined]);
-  assert.deepEqual(before.verdicts[0].differences, []);
-});
-
-test('without the library, signatures and check codes lead to the same verdict', async () => {
-  const other = logKey('482913', 7),
-    { finding: whole } = await examined(sealed),
-    early = (await examined(lines.slice(0, 320), {})).finding.code,
-    forged = lines.map((line) => line.replace('"ranking":["C"]', '"ranking":["A"]')),
-    unsigned = [...forged, ...seal(forged, key).slice(0, -1), sealed.at(-1)];
-  const verdicts = [];
-  for (const file of [
-    sealed,
-    lines,
-    [...forged, ...seal(forged, other)],
-    unsigned,
-    sealed.slice(0, -1),
-    [...sealed, lines[5]],
-  ])
-    for (const knows of [{}, { key: key.text }, { code: whole.code }, { code: early }, { code: 'AAAA-AAAA' }]) {
-      const { finding } = await examined(file, knows),
-        { signatures } = await examine(
-          new Blob([`${file.join('\n')}\n`]),
-          { key: '', checkpoint: '', ...knows },
-          null,
-          world,
-        ),
-        factsOf = ({ verdict, proven, code, key: signer }) =>
-          verdict === 'altered' ? [verdict] : [verdict, proven, code, signer];
-      assert.deepEqual(factsOf(signatures), factsOf(finding), `case ${verdicts.length}`);
-      verdicts.push(signatures.verdict);
-    }
-  assert.deepEqual([...new Set(verdicts)].sort(), ['altered', 'sound', 'unproven']);
 });
