@@ -6,7 +6,7 @@ WORKDIR /src
 # The dependencies have layers of their own, so a change to the sources does not fetch them again.
 COPY packaging/dependencies.sh packaging/
 RUN apt-get update -qq && apt-get upgrade -qq -y \
-    && bash -euc '. packaging/dependencies.sh; install_missing "${build_packages[@]}" "${library_packages[@]}"'
+    && bash -euc '. packaging/dependencies.sh; install_missing "${build_packages[@]}"'
 COPY web/package.json web/package-lock.json web/.npmrc web/
 RUN bash -euc '. packaging/dependencies.sh; npm_packages build'
 COPY . .

@@ -6,7 +6,6 @@ build_packages=(g++ ccache cmake ninja-build pkg-config ca-certificates nodejs n
     nlohmann-json3-dev libsqlite3-dev libssl-dev libsodium-dev libcli11-dev libspdlog-dev libfmt-dev
     libqrcodegencpp-dev libutf8proc-dev libxlsxwriter-dev libminizip-dev zlib1g-dev libarchive-dev liburing-dev
     libpq-dev libmimalloc-dev prometheus-cpp-dev catch2)
-library_packages=(emscripten) # 110 MB to fetch and 840 MB on the disk: all that the page which recounts a log needs more
 basic_packages=(browser tzdata fonts-noto-core fonts-noto-color-emoji) # all that ./dev test adds
 test_packages=("${basic_packages[@]}" chromium-headless-shell chromium fonts-wqy-microhei
     postgresql openssl openssh-client curl iproute2 poppler-utils zbar-tools libxml2-utils python3-translate)
@@ -107,7 +106,6 @@ is_present() {
     g++) has_command g++ || has_command "${CXX:-c++}" ;;
     npm | pkg-config | openssl | curl | shellcheck | clang | clang-format | clang-tidy*) has_command "$1" ;;
     ninja-build) has_command ninja ;;
-    emscripten) has_command emcmake ;;
     openssh-client) has_command ssh ;;
     iproute2) has_command ip ;;
     poppler-utils) has_command pdftotext ;;
@@ -151,7 +149,7 @@ missing_of() {
     ! uses_apt || known=$(dpkg-query -W -f ' ${Package}=${db:Status-Status} ' "$@" 2>/dev/null) || true
     for package in "$@"; do
         [[ $known != *" $package=installed "* || $package =~ ^(nodejs|cmake)$ ]] || continue # those two can be too old
-        if [[ -n ${exact_packages:-} && $package =~ -dev$|^(emscripten|catch2)$ ]] || ! is_present "$package"; then say "$package"; fi
+        if [[ -n ${exact_packages:-} && $package =~ -dev$|^catch2$ ]] || ! is_present "$package"; then say "$package"; fi
     done
 }
 

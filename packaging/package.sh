@@ -8,8 +8,6 @@ notices_of_build() {
     cat LICENSE
     printf '\n======== The web pages ========\n\n'
     cat "$1/pages/m_licences.txt"
-    printf '\n======== The runtime of the WebAssembly library ========\n\n'
-    cat /usr/share/doc/emscripten/copyright
 }
 
 # bill_of_materials PRESET FILE...: of files in the package folder.
@@ -69,7 +67,6 @@ package() {
     local -A presets=([windows]=windows [linux]=static [arm64]=arm64 [macos]=macos)
     local -A files=([windows]=sawt.exe [linux]=sawt [arm64]=sawt-linux-arm64 [macos]=sawt-macos-arm64)
     is_debian || fail "packages are made on a Debian system"
-    wants_library || fail "packages contain the WebAssembly library, so SAWT_LIBRARY must not be no"
     if [ "${1:-}" = --trial ]; then require_patched='' && shift; fi
     kinds=("$@")
     for kind in "$@"; do

@@ -10,12 +10,12 @@ macos_packages=(llvm "${autotools_packages[@]}")
 single_file_bytes_max=32000000
 windows_file_bytes_max=27000000
 
-# record_libraries PRESET <LIBRARIES: checks them and those of the WebAssembly library. The build reads trial.txt, and
+# record_libraries PRESET <LIBRARIES: checks them. The build reads trial.txt, and
 # `sawt --version` repeats it. With `require_patched` set, an unpatched or outdated library is an error.
 record_libraries() {
     local folder=build/$1 problems
     mkdir -p "$folder"
-    { cat && { ! wants_library || installed_libraries "${library_packages[@]}"; }; } | sort -u >"$folder/libraries.tsv"
+    sort -u >"$folder/libraries.tsv"
     problems=$(packaging/check_libraries <"$folder/libraries.tsv")
     [ -z "$problems" ] || [ -z "${require_patched:-}" ] || fail "the $1 build would contain unpatched or outdated libraries:
 $problems
@@ -36,7 +36,6 @@ prepare_single_file() {
     esac
     is_debian || fail "the single files are built on a Debian system"
     exact_packages=yes install_missing "${build_packages[@]}" "${source_packages[@]}" "${packages[@]}"
-    ! wants_library || install_missing "${library_packages[@]}"
     [ "$preset" != macos ] || packaging/conda_environment build/conda/zig zig=0.15
     title "Building the static libraries for $target"
     refresh_package_lists
@@ -54,7 +53,6 @@ build_single_file() {
     program=$(single_file_of "$1")
     prepare_single_file "$1"
     npm_packages build
-    ! wants_library || library
     compile "$1" sawt
     bytes=$(stat -c %s "$program")
     [ "$bytes" -le "$limit" ] || fail "$program has $bytes bytes; the limit is $limit"

@@ -23,7 +23,7 @@ list(JOIN basic_tests | basic_pattern)
 # What some tests need besides the build requirements, as PATTERN:TOOLS. Without a tool, run_test.sh reports a skip that names it.
 set(test_tools "nodes_.*:postgresql" "nodes_operator:openssl nginx haproxy" "online|online_tunnel:ip openssl" "online_tunnel:ssh sshd caddy pebble"
   plan_schemas:xmllint docs_catalogues:translate-toolkit "docs_schema|plan_register_.*|workspaces_reviews|script_.*|browser_.*:npm-packages"
-  "browser_.*:chromium" counting_quartiles:python3 check_library:record.wasm)
+  "browser_.*:chromium" counting_quartiles:python3)
 
 # Whether one of the arguments is a test file with long cases; see support/long_cases.mjs.
 function(has_long_cases result)

@@ -87,7 +87,6 @@ install_test_tools() {
     [[ " $* " != *" suites "* ]] || packages+=("${test_packages[@]}")
     [[ " $* " != *" browsers "* ]] || packages+=("${test_packages[@]}" "${browser_packages[@]}")
     [[ " $* " != *" lint "* ]] || packages+=("${lint_packages[@]}" "$(tidy_package)")
-    ! wants_library || packages+=("${library_packages[@]}")
     install_missing "${packages[@]}"
     if uses_apt && [[ " $* " == *" suites "* ]]; then
         unpack build/balancers nginx haproxy
@@ -158,21 +157,13 @@ start_lint() {
     start_phase 5 "C++ lint" lint_cpp "$1"
 }
 
-# build_everything PRESET: the pages contain the WebAssembly library.
-build_everything() {
-    ! wants_library || phase "WebAssembly" library || return 1
-    phase "build" compile "$1" all
-}
-
 basic_tier() {
     local selection=(--label-regex '^basic$')
     # A test with long cases has both labels.
     [ "${SAWT_EXTENDED_FOLLOWS:-}" != 1 ] || selection+=(--label-exclude '^extended$')
-    skip_unbuilt_library
     start_phase 0 "test tools" install_test_tools basic
-    ! wants_library || { finish_phase "test tools" && phase "WebAssembly" library; } || return 1
     phase "build" compile "$test_preset" basic_programs || return 1
-    [ -z "${background[test tools]:-}" ] || finish_phase "test tools" || return 1
+    finish_phase "test tools" || return 1
     use_preload
     SAWT_SHORT=1 tests_phase "$test_preset" "${selection[@]}"
 }
@@ -181,7 +172,7 @@ extended_tier() {
     use_preload
     phase "test tools" install_test_tools suites browsers lint &&
         start_lint "$test_preset" &&
-        build_everything "$test_preset" &&
+        phase "build" compile "$test_preset" all &&
         tests_phase "$test_preset" --label-regex '^extended$'
 }
 
@@ -194,7 +185,7 @@ full_tier() {
         selection=()
         [ $# -gt 1 ] || start_lint release || return 1
     fi
-    build_everything "$1" && tests_phase "$1" "${selection[@]}" "${@:2}"
+    phase "build" compile "$1" all && tests_phase "$1" "${selection[@]}" "${@:2}"
 }
 
 # run_tier NAME FUNCTION [ARG ...]: keeps the logs and times in build/gate/NAME, and ends with a summary.
@@ -241,7 +232,6 @@ test_full() {
 # documents [check | record NAME ...]
 documents() {
     [[ $* =~ ^(|check|record\ .+)$ ]] || fail "use ./dev documents, ./dev documents check or ./dev documents record NAME"
-    skip_unbuilt_library
     build "$test_preset" sawt fault_shim
     export SAWT_PROGRAM=$PWD/build/$test_preset/sawt
     [ "$*" != check ] || exec node --test-reporter=spec tests/documents/stored.test.mjs
@@ -280,7 +270,6 @@ quick_pages() {
         fi
         files+=("$file")
     done
-    [ "$area" != check ] || ! wants_library || library
     node_tests "$area" "${files[@]}"
 }
 
@@ -313,7 +302,7 @@ test_quick() {
         compile quick sawt fault_shim
         run_ctest quick --verbose --label-regex "^browser_$2\$"
     elif [ "$area" = lint ]; then
-        SAWT_LIBRARY=no run_tier lint quick_lint
+        run_tier lint quick_lint
     elif grep -qs add_test "tests/$area/CMakeLists.txt"; then
         install_build_tools
         quick_ctest "$area"
@@ -341,7 +330,6 @@ test_changed() {
     [ ${#files[@]} -eq 0 ] || needs+=(browsers)
     if [ -n "$labels" ]; then
         install_test_tools "${needs[@]}"
-        ! wants_library || library
         targets=(sawt fault_shim test_preload)
         for area in "${suites[@]}"; do mapfile -t -O ${#targets[@]} targets < <(area_targets "$area"); done
     fi

@@ -91,7 +91,7 @@ install_chromium() {
 test_screen_reader() {
     install_chromium
     install_missing orca at-spi2-core dbus-daemon xvfb xauth xdotool
-    SAWT_LIBRARY=${SAWT_LIBRARY:-no} build release sawt
+    build release sawt
     exec tests/screen_reader/run.sh
 }
 
@@ -106,14 +106,14 @@ gallery() {
         script=phone
         shift
     fi
-    SAWT_LIBRARY=${SAWT_LIBRARY:-no} build release sawt
+    build release sawt
     exec node "tests/gallery/$script.mjs" "$@"
 }
 
 pictures() {
     install_chromium
     install_missing libreoffice-writer libreoffice-impress poppler-utils
-    SAWT_LIBRARY=${SAWT_LIBRARY:-no} build release sawt
+    build release sawt
     exec node tests/pictures/run.mjs "$@"
 }
 
@@ -135,6 +135,6 @@ bench() {
         npm_packages build tests/load/compare
         programs+=(beast-server)
     fi
-    SAWT_LIBRARY=${SAWT_LIBRARY:-no} build release "${programs[@]}" # the check page takes no part
+    build release "${programs[@]}"
     exec node tests/load/compare/run.mjs "$@"
 }

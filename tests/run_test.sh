@@ -34,8 +34,6 @@ done
 
 top=$(dirname "${BASH_SOURCE[0]}")/..
 
-# Without the WebAssembly library, check_library reports the skip, and other tests check the pages without it.
-[ -f "$top/build/wasm/record.wasm" ] || export SAWT_LIBRARY=no
 # shellcheck source=tests/node_options.sh
 . "$top/tests/node_options.sh"
 
@@ -45,7 +43,6 @@ has_tool() {
     translate-toolkit) /usr/bin/python3 -c 'import translate.storage' ;;
     npm-packages) [ -d "$top/web/node_modules/ajv" ] ;; # a build installs only those that it needs
     chromium) "$top/tests/browser/engines/find_browser" chromium ;;
-    record.wasm) [ -f "$top/build/wasm/record.wasm" ] ;;
     sshd | caddy | pebble) compgen -G "$top/build/public_host/usr/*bin/$1" ;; # ./dev unpacks these
     *) PATH=$PATH:/usr/sbin:$top/build/balancers/usr/sbin command -v "$1" ;;
     esac >/dev/null 2>&1

@@ -10,10 +10,9 @@ function(add_node_test kind file)
   set_tests_properties(${name} PROPERTIES TIMEOUT 2700 ENVIRONMENT "SAWT_PROGRAM=$<TARGET_FILE:sawt>;FORCE_COLOR=0")
 endfunction()
 
-# These need no program. cli/CMakeLists.txt has check_library, which needs the WebAssembly library.
+# These need no program.
 file(GLOB scripts CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/web/test/unit/*.test.js lint/*.test.mjs changed/*.test.mjs
   counting/recount/rules.test.mjs counting/recount/vocabulary.test.mjs)
-list(FILTER scripts EXCLUDE REGEX "/check_library\\.test\\.js$")
 foreach(file IN LISTS scripts)
   add_node_test(script ${file})
 endforeach()

@@ -1,9 +1,9 @@
-// Packs the pages and the font into the program: node web/pack.mjs OUT_DIR [--allow-missing] [--library record.wasm]
+// Packs the pages and the font into the program: node web/pack.mjs OUT_DIR [--allow-missing]
 //
 // Each page becomes one HTML text with its style and script inside, allowed by hash, because on a hall's network round
 // trips cost more than bytes. The phone's is packed once in each language, and what a phone may need later lies beside it
 // (build/phone.mjs), as do the console's on-demand bundles (build/desk.mjs).
-// The page that recounts a log is a file of its own, with font and library inside. OUT_DIR gets the
+// The page that recounts a log is a file of its own, with the font inside. OUT_DIR gets the
 // packed files, pages.S (which takes their bytes into the program),
 // pages.cpp (which is server/assets/packed_pages.hpp) and pages.d (what all this was made of, for the build). The same sources
 // give the same files, and a file whose content is as before is not touched.
@@ -146,19 +146,11 @@ function phonePage(files, lang, hashedNames) {
   return page;
 }
 
-/**
- * The page that recounts a log, which must work from a stick: it asks for nothing, and brings its policy along. The library is the
- * record and the count as WebAssembly (server/wasm/), gzip in base 64; without it the page counts once and checks no signature.
- */
-async function checkPage(library, fontFiles) {
-  const fonts = fontDataUrls(fontFiles);
-  const coded = library ? gzipSync(readFileSync(library), { level: 9 }).toString('base64') : '';
-  const { html, scriptHash, styleHash, sources } = await bundlePage(web, 'check', fonts, (text) =>
-    text.replace('id="library">', () => `id="library">${coded}`),
-  );
-  const scripts = `'wasm-unsafe-eval' ${scriptHash}`;
-  const policy = `default-src 'none'; script-src ${scripts}; style-src ${styleHash}; font-src data:; img-src data:; base-uri 'none'; form-action 'none'; require-trusted-types-for 'script'`;
-  return { html: html.replace('POLICY', () => policy), scriptHash: scripts, styleHash, sources };
+/** The page that recounts a log, which must work from a stick: it asks for nothing, and brings its policy along. */
+async function checkPage(fontFiles) {
+  const { html, scriptHash, styleHash, sources } = await bundlePage(web, 'check', fontDataUrls(fontFiles));
+  const policy = `default-src 'none'; script-src ${scriptHash}; style-src ${styleHash}; font-src data:; img-src data:; base-uri 'none'; form-action 'none'; require-trusted-types-for 'script'`;
+  return { html: html.replace('POLICY', () => policy), scriptHash, styleHash, sources };
 }
 
 function fail(text) {
@@ -167,13 +159,10 @@ function fail(text) {
 }
 
 const args = process.argv.slice(2);
-const libraryAt = args.indexOf('--library');
-const [, libraryPath] = libraryAt < 0 ? [] : args.splice(libraryAt, 2);
-const library = libraryPath && existsSync(libraryPath) ? resolve(libraryPath) : '';
 const allowMissing = args.includes('--allow-missing');
 const [outDir, ...rest] = args.filter((word) => word !== '--allow-missing');
 if (!outDir || rest.length > 0 || outDir.startsWith('-')) {
-  console.error('usage: node web/pack.mjs OUT_DIR [--allow-missing] [--library record.wasm]');
+  console.error('usage: node web/pack.mjs OUT_DIR [--allow-missing]');
   process.exit(2);
 }
 
@@ -207,15 +196,14 @@ for (const name of pageNames) {
   }
   try {
     if (name === 'check') {
-      const page = await checkPage(library, fonts.files);
+      const page = await checkPage(fonts.files);
       sources.push(...page.sources);
-      // A megabyte that is mostly compressed already: to look long for more would take minutes.
+      // Zopfli would take minutes for this megabyte.
       await addPage(name, page, { gzip: gzipSync(page.html, { level: 9 }) });
-      if (!library) console.log('check: packed without the library, so it checks no signatures (./dev library)');
       continue;
     }
     if (name === 'desk') {
-      const page = await bundlePage(web, name, fonts.hashedNames, undefined, [bundles.plugin]);
+      const page = await bundlePage(web, name, fonts.hashedNames, [bundles.plugin]);
       sources.push(...page.sources);
       await addPage(name, page, { scriptHash: `${page.scriptHash} 'self'` });
       // Zopfli would take minutes for these megabytes, which only the facilitator's computer loads.

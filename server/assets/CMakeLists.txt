@@ -4,16 +4,12 @@ file(GLOB_RECURSE web_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/web/shared
   ${PROJECT_SOURCE_DIR}/web/desk/* ${PROJECT_SOURCE_DIR}/web/records/* ${PROJECT_SOURCE_DIR}/web/check/* ${PROJECT_SOURCE_DIR}/web/words/*
   ${PROJECT_SOURCE_DIR}/web/build/* ${PROJECT_SOURCE_DIR}/web/pack.mjs ${PROJECT_SOURCE_DIR}/web/help/* ${PROJECT_SOURCE_DIR}/web/samples/*
   ${PROJECT_SOURCE_DIR}/docs/*.md ${PROJECT_SOURCE_DIR}/docs/images/* ${PROJECT_SOURCE_DIR}/server/agendas/* ${CMAKE_CURRENT_SOURCE_DIR}/*.jsonl)
-# The record and the count as WebAssembly, for the page that recounts a log (server/wasm/CMakeLists.txt). It has a compiler of its own, so it is built
-# before, once for all presets; the page is packed without it where it is not there.
-set(SAWT_LIBRARY_WASM ${PROJECT_SOURCE_DIR}/build/wasm/record.wasm CACHE FILEPATH "The library for the page that recounts a log")
-file(GLOB library_wasm CONFIGURE_DEPENDS ${SAWT_LIBRARY_WASM})
 set(packed ${PROJECT_BINARY_DIR}/pages)
 add_custom_command(
   OUTPUT ${packed}/pages.cpp ${packed}/pages.S
-  COMMAND ${NODE} ${PROJECT_SOURCE_DIR}/web/pack.mjs ${packed} --library ${SAWT_LIBRARY_WASM}
+  COMMAND ${NODE} ${PROJECT_SOURCE_DIR}/web/pack.mjs ${packed}
   COMMAND ${CMAKE_COMMAND} -E touch ${packed}/pages.cpp ${packed}/pages.S
-  DEPENDS ${web_sources} ${library_wasm} ${PROJECT_SOURCE_DIR}/web/package-lock.json ${PROJECT_SOURCE_DIR}/server/record/counting-rules.txt
+  DEPENDS ${web_sources} ${PROJECT_SOURCE_DIR}/web/package-lock.json ${PROJECT_SOURCE_DIR}/server/record/counting-rules.txt
   JOB_POOL ${CMAKE_JOB_POOL_COMPILE}
   COMMENT "Packing the pages"
   VERBATIM)

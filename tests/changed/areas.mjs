@@ -49,7 +49,6 @@ export const AREAS = [
   [under('server', 'online service'), 'docs nodes online', 'connections'],
   [['server/plain'], 'plain privacy', 'plain'],
   [['server/transfer'], 'fuzz releases transfer', 'start'],
-  [['server/wasm'], 'cli counting', 'verification'],
   [['web/words'], '*', '*'],
   [under('web', 'shared build pack.mjs package.json package-lock.json .npmrc'), 'cli docs', '*'],
   [['web/desk'], 'docs plan', 'start prepare present plan results every_page'],

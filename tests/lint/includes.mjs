@@ -37,7 +37,7 @@ const top = fileURLToPath(new URL('../..', import.meta.url));
 const scratch = resolve(build, 'includes');
 const compiler = ['clang++-22', 'clang++-14'].find((name) => spawnSync(name, ['--version']).status === 0) ?? 'clang++';
 
-/** Other systems' files and the WebAssembly library need other headers. */
+/** Other systems' files need other headers. */
 function filesToCheck() {
   const extensions = process.env.SAWT_FULL === '1' ? '*.[ch]pp' : '*.hpp',
     words = [
@@ -51,7 +51,7 @@ function filesToCheck() {
     ];
   return String(execFileSync('git', words, { cwd: top }))
     .split('\0')
-    .filter((file) => file && !/\/(windows|macos|wasm)\//.test(file) && existsSync(join(top, file)));
+    .filter((file) => file && !/\/(windows|macos)\//.test(file) && existsSync(join(top, file)));
 }
 
 /** The definitions and include folders of all of the server's targets. */

@@ -32,7 +32,6 @@ const LAYERS = [
   ],
   ['server/disclosure'],
   ['server/core'],
-  ['server/wasm', 'server/wasm/stand_ins', 'server/wasm/stand_ins/openssl'],
   ['server/export'],
   ['server/export/content'],
   ['server/export/html', 'server/export/plain_text'],
@@ -74,16 +73,8 @@ const LIBRARIES = [
 /** The parts of Asio that exist on one operating system only. */
 const NOT_PORTABLE = /^boost\/asio\/(posix|windows)\//;
 
-/** Generated into the build folder from web/words, or by server/wasm. */
-const GENERATED = [
-  'dates.inc',
-  'languages.inc',
-  'locales.inc',
-  'plain_words.hpp',
-  'report_words.hpp',
-  'sentences.inc',
-  'unicode_tables.inc',
-];
+/** Generated into the build folder from web/words. */
+const GENERATED = ['dates.inc', 'languages.inc', 'locales.inc', 'plain_words.hpp', 'report_words.hpp', 'sentences.inc'];
 
 /**
  * The code that writes messages and public pages. It gets the views of server/disclosure, which do not expose the state

@@ -20,7 +20,7 @@ constexpr std::array<page, 10> pages{{
     {"records", "text/html; charset=utf-8", "<!doctype html><title>records</title>", "", R"(W/"r1")",
         "'sha256-c2NyaXB0'", "", false},
     {"check", "text/html; charset=utf-8", "<!doctype html><title>check</title>", "", R"(W/"c1")",
-        "'sha256-c2NyaXB0' 'wasm-unsafe-eval'", "", false},
+        "'sha256-c2NyaXB0'; worker-src blob:", "", false},
     {"fonts/a.woff2", "font/woff2", "plain font", "", R"(W/"f1")", "", "", false},
     {"fonts/a-12ab.woff2", "font/woff2", "hashed font", "", R"(W/"f2")", "", "", true},
     {"m/ranking-12ab.js", "text/javascript; charset=utf-8", "module", "", R"(W/"m1")", "", "", true},

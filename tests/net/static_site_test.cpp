@@ -66,7 +66,7 @@ TEST_CASE("a page allows its own script and style by hash, and its own server al
         CHECK(policy.find("style-src 'none';") != std::string::npos);
     }
     CHECK(field(*serve("/fonts/a.woff2"), "Content-Security-Policy").empty());
-    CHECK(field(*serve("/check"), "Content-Security-Policy").find("script-src 'sha256-c2NyaXB0' 'wasm-unsafe-eval';") !=
+    CHECK(field(*serve("/check"), "Content-Security-Policy").find("script-src 'sha256-c2NyaXB0'; worker-src blob:;") !=
         std::string::npos);
     const auto phone = field(*serve("/482913"), "Content-Security-Policy");
     CHECK(phone.find("script-src 'sha256-c2NyaXB0' 'self';") != std::string::npos);

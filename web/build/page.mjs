@@ -122,10 +122,9 @@ export function inside(text, page) {
  * @param {string} web the folder web/
  * @param {string} page "phone"
  * @param {Map<string, string>} hashedNames addresses to be replaced by ones that may be kept for ever
- * @param {(html: string) => string} [dress] has the last word on the markup
  * @param {esbuild.Plugin[]} [plugins] for the script
  */
-export async function bundlePage(web, page, hashedNames, dress = (html) => html, plugins = []) {
+export async function bundlePage(web, page, hashedNames, plugins = []) {
   const index = join(web, page, 'index.html');
   const source = readFileSync(index, 'utf8');
   const links = [...source.matchAll(stylesheetTag)].map((found) => found[0]);
@@ -160,7 +159,7 @@ export async function bundlePage(web, page, hashedNames, dress = (html) => html,
   const style = withHashedNames(css.text, hashedNames);
   const code = withHashedNames(js.text, hashedNames);
   const markup = markupOf(source, page).replace('<body>', `<body>\n${messageFor(BROWSERS[page])}`);
-  let html = withHashedNames(dress(withIcon(markup, web)), hashedNames)
+  let html = withHashedNames(withIcon(markup, web), hashedNames)
     .replace(links[0], () => `<style>${inside(style, page)}</style>`)
     .replace(
       scripts[0],

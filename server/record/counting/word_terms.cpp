@@ -16,7 +16,6 @@ using code_point = utf8proc_int32_t;
 
 bool within(code_point c, code_point first, code_point last) { return c >= first && c <= last; }
 
-#ifndef __EMSCRIPTEN__  // there the browser normalises
 // The steps of utf8proc_map, except that combining marks are ordered by a merge sort. Its own takes quadratic time.
 std::optional<std::string> mapped_with_merge_sort(std::string_view text, utf8proc_option_t options) {
     std::vector<code_point> points;
@@ -46,7 +45,6 @@ std::optional<std::string> mapped_with_merge_sort(std::string_view text, utf8pro
     if (size < 0) return std::nullopt;
     return std::string(reinterpret_cast<const char*>(points.data()), static_cast<std::size_t>(size));
 }
-#endif
 
 // Whether the text has only ASCII and the Arabic letters U+0621 to U+064A, which neither NFC nor NFKC changes.
 bool is_ascii_or_plain_arabic(std::string_view text) {
@@ -67,11 +65,9 @@ std::optional<std::string> mapped(std::string_view text, int options) {
             if ((options & UTF8PROC_CASEFOLD) != 0 && c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
         return same;
     }
-#ifndef __EMSCRIPTEN__
     constexpr std::size_t short_text_bytes = 64;  // too few marks for their order to cost anything
     if (text.size() > short_text_bytes)
         return mapped_with_merge_sort(text, static_cast<utf8proc_option_t>(UTF8PROC_STABLE | options));
-#endif
     utf8proc_uint8_t* made = nullptr;
     const auto size = utf8proc_map(reinterpret_cast<const utf8proc_uint8_t*>(text.data()),
         static_cast<utf8proc_ssize_t>(text.size()), &made, static_cast<utf8proc_option_t>(UTF8PROC_STABLE | options));

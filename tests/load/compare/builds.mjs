@@ -27,7 +27,7 @@ function buildCommit(commit, program) {
   execFileSync('tar', ['-xf', archive, '-C', source]);
   execFileSync(join(source, 'dev'), ['build', 'release', 'sawt'], {
     stdio: 'inherit',
-    env: { ...process.env, SAWT_LIBRARY: 'no' },
+    env: { ...process.env, SAWT_LIBRARY: 'no' }, // without it, commits up to 0.9.0 install Emscripten
   });
   renameSync(join(source, 'build/release/sawt'), program);
   rmSync(source, { recursive: true });
