@@ -2,6 +2,7 @@
 
 import { FIELDS, FURTHER_NAMES, columnsOf, findHeader } from './columns.js';
 import { BLOCKING, LEFT_OUT, assignCards, peopleIn } from './people.js';
+import { DELIMITERS } from './table_file.js';
 
 /** @typedef {import('./table_file.js').Table} Table */
 /** @typedef {import('./people.js').Person} Person */
@@ -24,6 +25,12 @@ export function firstChoices(table) {
   const matches = table.sheets.map(({ rows, hidden }) => (hidden ? -1 : (findHeader(rows)?.matches ?? 0)));
   return { ...sheetChoices(table, matches.indexOf(Math.max(...matches))), groups: new Map() };
 }
+
+/** Whether text was read as one column although it has delimiters. @param {Table} table */
+const looksUnsplit = ({ delimiter, sheets: [{ rows }] }) =>
+  delimiter !== undefined &&
+  rows.every((cells) => cells.length === 1) &&
+  rows.some(([cell]) => DELIMITERS.some((sign) => cell.includes(sign)));
 
 /** @param {Person} person */
 export const blockingFlag = ({ flags }) => flags.find((flag) => BLOCKING.includes(flag));
@@ -49,7 +56,7 @@ export function planImport({ t }, table, choices, known) {
   let question = '';
   if (unclear === 'family') question = t('roster_ask_family');
   else if (unclear) question = t('roster_ask_column', { field: t(`cards_field_${unclear}`) });
-  else if (!has_names) question = t('roster_ask_names');
+  else if (!has_names) question = t(looksUnsplit(table) ? 'roster_ask_delimiter' : 'roster_ask_names');
   else if (blocked)
     question = t('roster_ask_row', { row: blocked.row, problem: t(`roster_flag_${blockingFlag(blocked)}`) });
   return { fields, people, chosen, question };

@@ -9,7 +9,7 @@ declare module 'papaparse' {
     delimitersToGuess?: string[];
     newline: string;
     preview?: number;
-    skipEmptyLines?: boolean;
+    skipEmptyLines?: 'greedy';
   }
   const Papa: {
     DefaultDelimiter: string;

@@ -81,7 +81,8 @@ function parse(text, delimiter, keeps_lines) {
 
 /** @param {string} text */
 const guessDelimiter = (text) =>
-  Papa.parse(text, { delimitersToGuess: DELIMITERS, newline: '\n', skipEmptyLines: true, preview: 1 }).meta.delimiter;
+  Papa.parse(text, { delimitersToGuess: DELIMITERS, newline: '\n', skipEmptyLines: 'greedy', preview: 1 }).meta
+    .delimiter;
 
 /** @param {string} whole @param {TextChoices} [choices] @returns {Table | Unreadable} */
 export function readText(whole, choices = {}) {

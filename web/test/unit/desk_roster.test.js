@@ -6,7 +6,7 @@ import { strToU8, zipSync } from 'fflate';
 import { attendeesOf, findAttendees } from '../../desk/cards/attendees.js';
 import { containsWords, nameWords } from '../../desk/cards/name_form.js';
 import { findHeader } from '../../desk/roster/columns.js';
-import { firstChoices, importPeople } from '../../desk/roster/import_plan.js';
+import { firstChoices, importPeople, planImport } from '../../desk/roster/import_plan.js';
 import { LEFT_OUT, assignCards, peopleIn } from '../../desk/roster/people.js';
 import { readTableFile, readText } from '../../desk/roster/table_file.js';
 import './file_reader.js';
@@ -89,6 +89,19 @@ test('row numbers are those of the file', async () => {
     assert.deepEqual(
       peopleOf(await readTableFile(save(layouts['a title and empty rows']))).map(({ row }) => row),
       [6, 8, 9],
+    );
+});
+
+test('the organiser is asked for a delimiter that cannot be guessed', () => {
+  const planOf = (table) =>
+      planImport({ t: (key) => key }, table, firstChoices(table), { groups, cards: [], rows: [] }),
+    titled = 'Members\nName,Company\nA,Sample 1\n';
+  assert.equal(planOf(readText(titled)).question, 'roster_ask_delimiter');
+  assert.equal(planOf(readText('A\nB\n')).question, 'roster_ask_names');
+  for (const table of [readText(titled, { delimiter: ',' }), readText('Name,Company\n  \nA,Sample 1\n')])
+    assert.deepEqual(
+      planOf(table).chosen.map(({ name, org }) => [name, org]),
+      [['A', 'Sample 1']],
     );
 });
 
