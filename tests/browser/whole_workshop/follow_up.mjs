@@ -1,14 +1,13 @@
 // The days after: the plan is updated, the workshop moves to a restored backup or through its file, and everything is verified, exported and translated.
 
-import { existsSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { paragraphsOf, slidesOf, unzipped } from '../../plan/word_file.mjs';
-import { lanName, top } from '../../support/packages.mjs';
+import { lanName } from '../../support/packages.mjs';
 import { commandOutput, runCommand } from '../../support/program.mjs';
 import { entersMode } from '../room/editor.mjs';
 import { Records } from '../room/people.mjs';
-import { reportSkip } from '../room/skipped_checks.mjs';
 import { bytes } from '../room/taken_home.mjs';
 import { followPlan } from './completing.mjs';
 import { documentWording } from './local_texts.mjs';

@@ -211,7 +211,7 @@ export function createAdminApi(i18n, admin_key) {
     agenda: async (workshop) => (await asFacilitator(workshop, 'agenda.json')).json(),
     /** @param {Access} workshop */
     log: async (workshop) => (await asFacilitator(workshop, 'log.jsonl')).text(),
-    /** @param {Access} workshop @returns {Promise<object>} the results for a comparison, as the server counts them */
+    /** @param {Access} workshop @returns {Promise<{voters: number, plan: object}>} what a comparison cannot recount */
     comparison: async (workshop) => (await asFacilitator(workshop, 'comparison.json')).json(),
     /** @param {Access} workshop @param {object} agenda */
     replaceAgenda: (workshop, agenda) => asFacilitator(workshop, 'agenda.json', JSON.stringify(agenda)),

@@ -125,15 +125,8 @@ test('the CSV file has separate rows until a match is confirmed, and then each w
     comparisonCsv(i18n, columns, themesOf(columns, matches))
       .split('\r\n')
       .filter((line) => /_rank|_wording/.test(line));
-  assert.deepEqual(linesWith([]), [
-    '"Lab","compare_rank",1,1',
-    '"Water","compare_rank",2,',
-    '"Effluent","compare_rank",,2',
-  ]);
-  assert.deepEqual(linesWith([match]).slice(1), [
-    '"Water","compare_rank",2,2',
-    '"Water","compare_wording","Water","Effluent"',
-  ]);
+  assert.deepEqual(linesWith([]), ['Lab,compare_rank,1,1', 'Water,compare_rank,2,', 'Effluent,compare_rank,,2']);
+  assert.deepEqual(linesWith([match]).slice(1), ['Water,compare_rank,2,2', 'Water,compare_wording,Water,Effluent']);
 });
 
 test('a question that was typed over keeps its options apart until it is confirmed', () => {

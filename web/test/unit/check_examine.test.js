@@ -1,8 +1,10 @@
 // The verification page's verifier, against logs that are made here: it must find them sound, count them, and name the place of every
 // kind of change.
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 
+import { KEEPS_RESULTS } from '../../check/activity.js';
 import { examine } from '../../check/examine.js';
 import { canonical, entries, logKey, seal } from './sealed_log.js';
 
@@ -231,4 +233,10 @@ test('a secret vote is counted from what was opened, and has no result before th
   const early = day.slice(0, -1),
     before = await examined([...early, ...seal(early, key)]);
   assert.deepEqual([before.tallies[0].result, before.workshop.items[0].check], [undefined, undefined]);
+});
+
+test('the page and the server agree on which commands change no result', () => {
+  const table = readFileSync(new URL('../../../server/record/state/deeds.cpp', import.meta.url), 'utf8'),
+    flagged = [...table.matchAll(/\{"(\w+)",[^}]*\bkeeps_results\b/g)].map(([, name]) => name);
+  assert.deepEqual([...KEEPS_RESULTS].sort(), flagged.sort());
 });
