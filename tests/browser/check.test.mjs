@@ -182,6 +182,15 @@ inEachEngine('the check page from a stick', (place) => {
     assert.equal((await checking.give({ 'log.jsonl': text(kept.lines).slice(0, -40) })).verdict, 'unproven');
   });
 
+  test('says how to save a log that is in UTF-16', async (t) => {
+    const { page } = await Checking.open(place, t),
+      file = join(kept.folder, 'utf16.jsonl'),
+      says = () => page.eval(() => document.body.innerText);
+    writeFileSync(file, `\ufeff${text(kept.lines)}`, 'utf16le');
+    await page.upload('input[type=file]', [file]);
+    await until('the encoding is named', async () => /UTF-8.*utf16\.jsonl/.test(await says()), { tell: says });
+  });
+
   test('names the place of every kind of change', async (t) => {
     const checking = await Checking.open(place, t);
     const { lines, entries } = kept;

@@ -41,7 +41,8 @@ async function readArchive(file) {
 
 /** @param {File} file @returns {Promise<Dropped>} */
 async function identify(file) {
-  const start = await file.slice(0, START_BYTES).text();
+  // Chromium's Blob.text() would also decode UTF-16.
+  const start = new TextDecoder().decode(await file.slice(0, START_BYTES).arrayBuffer());
   if (start.startsWith('PK')) return readArchive(file);
   if (start.trimStart().startsWith('{')) return { log: file, is_archive: false };
   const text = cleanPasted(await readTextFile(file.slice(0, CHECKPOINT_BYTES_MAX)));
