@@ -124,7 +124,10 @@ inEachEngine(
       await writeFile(file, '{"sawt":1}');
       await desk.page.upload('[data-act="agenda-file"]', file);
       await seesProblem(desk, 'title is missing');
-      await writeFile(file, await readFile(await download.path()));
+      await writeFile(file, '{"sawt":1,\n"title":"Caf\xe9"}', 'latin1');
+      await desk.page.upload('[data-act="agenda-file"]', file);
+      await seesProblem(desk, 'UTF-8');
+      await writeFile(file, `\ufeff${await readFile(await download.path(), 'utf8')}`, 'utf16le');
       await desk.page.upload('[data-act="agenda-file"]', file);
       await arrivesInConsole(desk, running);
       assert.deepEqual(await agendaOf(running), agenda);
