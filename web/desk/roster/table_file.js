@@ -24,6 +24,8 @@ export const FILE_BYTES_MAX = 5_000_000;
 /** Rows times columns, of all sheets together: the library fills in every cell up to the last. */
 const CELLS_MAX = 1_000_000;
 export const DELIMITERS = ['\t', ';', ',', '|', '\u061b', '\u060c'];
+/** A comma in a title or a name has a space after it. */
+const TABLE_ROW = new RegExp(`^.*[${DELIMITERS.join('')}](?! )`, 'mu');
 // Text in which Papa Parse finds no delimiter is one column, and keeps the commas in its names.
 Papa.DefaultDelimiter = '\t';
 
@@ -79,10 +81,12 @@ function parse(text, delimiter, keeps_lines) {
   return { rows: data.map((row) => row.map((cell) => cellText(cell, keeps_lines))), errors };
 }
 
-/** @param {string} text */
-const guessDelimiter = (text) =>
-  Papa.parse(text, { delimitersToGuess: DELIMITERS, newline: '\n', skipEmptyLines: 'greedy', preview: 1 }).meta
+/** Titles above the table would make Papa Parse find no delimiter, so it gets the text below them. @param {string} text */
+function guessDelimiter(text) {
+  const table = text.slice(Math.max(0, text.search(TABLE_ROW)));
+  return Papa.parse(table, { delimitersToGuess: DELIMITERS, newline: '\n', skipEmptyLines: 'greedy', preview: 1 }).meta
     .delimiter;
+}
 
 /** @param {string} whole @param {TextChoices} [choices] @returns {Table | Unreadable} */
 export function readText(whole, choices = {}) {

@@ -92,16 +92,20 @@ test('row numbers are those of the file', async () => {
     );
 });
 
-test('the organiser is asked for a delimiter that cannot be guessed', () => {
+test('two columns are split below a title, and the organiser is asked if no delimiter can be guessed', () => {
   const planOf = (table) =>
       planImport({ t: (key) => key }, table, firstChoices(table), { groups, cards: [], rows: [] }),
-    titled = 'Members\nName,Company\nA,Sample 1\n';
-  assert.equal(planOf(readText(titled)).question, 'roster_ask_delimiter');
+    ragged = 'Name,Company\nA,Sample 1\nB\n',
+    plain = ['Members, 2027\nSample\nName,Company\nA,Sample 1\nB,\n', 'Name,Company\n  \nA,Sample 1\nB,\n'];
+  assert.equal(planOf(readText(ragged)).question, 'roster_ask_delimiter');
   assert.equal(planOf(readText('A\nB\n')).question, 'roster_ask_names');
-  for (const table of [readText(titled, { delimiter: ',' }), readText('Name,Company\n  \nA,Sample 1\n')])
+  for (const table of [readText(ragged, { delimiter: ',' }), ...plain.map((text) => readText(text))])
     assert.deepEqual(
       planOf(table).chosen.map(({ name, org }) => [name, org]),
-      [['A', 'Sample 1']],
+      [
+        ['A', 'Sample 1'],
+        ['B', ''],
+      ],
     );
 });
 
