@@ -95,8 +95,8 @@ function verifiedView(book, results, welcome) {
   return list.root.innerHTML;
 }
 
-/** What each round's card says, without the explanations, which only the server words. */
-function cardTexts(welcome) {
+/** What each round's card says, without the explanations, which only the server words. @param {(item: string, round: number) => string[]} leftOut ids of projects */
+function cardTexts(welcome, leftOut = () => []) {
   const state = reduce(empty, welcome);
   return welcome.workshop.items
     .filter(({ kind }) => kind === 'vote')
@@ -105,7 +105,8 @@ function cardTexts(welcome) {
         const card = createRoundCard(i18n);
         card.update(state, item, round, { status: 'right', verdicts: [] });
         for (const part of card.root.querySelectorAll('[hidden], .why, .chart-note, .bar-why')) part.remove();
-        return [...card.root.children].map(({ textContent }) => textContent);
+        for (const id of leftOut(item.id, round)) card.root.querySelector(`[data-project="${id}"]`)?.remove();
+        return [...card.root.children].map(({ textContent }) => textContent).filter(Boolean);
       }),
     );
 }
@@ -173,7 +174,7 @@ async function checkWorkshop(workshop) {
   const offline = await examine(log, {});
   assert.deepEqual(
     cardTexts({ ...offline, type: page.welcome.type }),
-    cardTexts(page.welcome),
+    cardTexts(page.welcome, (item, round) => [...book.items.get(item).rounds[round - 1].corrected.keys()]),
     'the verification page',
   );
   assert.deepEqual(

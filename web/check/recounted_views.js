@@ -2,6 +2,7 @@
 
 import { expectedVote } from '../recount/compare_displayed.js';
 import { describeRound, votesOf } from '../recount/results.js';
+import { total } from '../recount/round.js';
 
 /** @typedef {import('../recount/replay.js').Recount} Recount */
 /** @typedef {import('../recount/replay.js').Item} Item */
@@ -9,9 +10,29 @@ import { describeRound, votesOf } from '../recount/results.js';
 
 /** @param {Item} item @param {Described} described */
 function recordOf(item, { round, status, check, void: annulled, void_options, ballots, notices }) {
-  const { topics, is_sorted, paper } = item.rounds[round - 1],
+  const { topics, is_sorted, paper, corrected } = item.rounds[round - 1],
     stacks = is_sorted ? undefined : topics.map(({ terms }) => terms);
-  return { round, status, check, void: annulled, void_options, ballots, notices, stacks, paper };
+  return {
+    round,
+    status,
+    check,
+    void: annulled,
+    void_options,
+    ballots,
+    notices,
+    stacks,
+    paper,
+    has_edited_projects: corrected.size > 0,
+  };
+}
+
+/**
+ * The recount has each project as its working group sent it. If the facilitator has corrected, hidden or annulled it since, that text must not be shown.
+ * @param {import('../recount/replay.js').Round} round @param {Record<string, unknown>} projects by id
+ */
+function unchangedProjects(round, projects) {
+  const isAnnulled = (/** @type {string} */ id) => round.void !== undefined || round.void_options.has(id.slice(0, -2));
+  return Object.fromEntries(Object.entries(projects).filter(([id]) => !isAnnulled(id) && !round.corrected.has(id)));
 }
 
 /** @param {Recount} book @param {Item} item @param {Described} described */
@@ -20,6 +41,14 @@ function tallyOf(book, item, described) {
   // Pages expect these as numbers, and the recount has exact fractions as text.
   for (const { turnout } of result ? [result, ...groups.map((/** @type {any} */ group) => group.result)] : [])
     for (const name of ['ballots', 'empty', 'invalid', 'counted']) turnout[name] = Number(turnout[name]);
+  if (result?.sheets) result.sheets = unchangedProjects(item.rounds[described.round - 1], result.sheets);
+  const people = described.attendance.groups;
+  if (people)
+    for (const group of groups) {
+      /** @type {string[]} */
+      const ids = group.merged ?? [group.id === 'none' ? '' : group.id];
+      group.of = total(ids.map((id) => people.get(id) ?? 0));
+    }
   return { item: item.id, entry: book.entries, ...described };
 }
 
