@@ -190,8 +190,11 @@ inEachEngine(
     });
 
     test('five workshops are compared with their projects, and print on one landscape page', async (t) => {
-      const { running } = (await trackedDay(t)).day,
+      const { day } = await trackedDay(t),
+        { running } = day,
         copies = [];
+      const { base } = (await facilitator(t, running)).welcome.projects[0].projects['4-1'];
+      await day.desk.act('project', { item: 'tables', option: '4-1', base, set: { by: '2020-01' } });
       while (copies.length < 4) copies.push(await repeatOf(t, running));
       await copies[0].desk.act('void', { item: 'priorities', option: 'water', text: 'Sample reason' });
       await copies[1].desk.act('open', { item: 'monthly' });
@@ -210,7 +213,12 @@ inEachEngine(
         await Promise.all(['[data-compare=themes] tbody tr', '[data-annulled]', '[data-open-vote]'].map(count)),
         [4, 1, 1],
       );
-      assert.equal(await count('[data-compare=projects] tbody tr:first-child .status-count'), 3);
+      assert.deepEqual(
+        await page
+          .locator('[data-compare=projects] .status-count')
+          .evaluateAll((all) => all.map(({ dataset }) => dataset.kind)),
+        ['done', 'in-progress', 'not-started', 'overdue'],
+      );
       assert.equal(await count('[data-compare=no-projects]'), 0);
       // Of 16 changes, only those to and from the annulled option are missing.
       assert.ok((await count('[data-change]')) >= 14);

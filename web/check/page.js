@@ -66,7 +66,7 @@ export function createPage({ i18n, theme, take, bring }) {
     rounds,
     el('div', { class: 'card', 'data-part': 'other-refused' }, other.root),
   );
-  /** @type {WeakMap<Element, {card: ReturnType<typeof createRoundCard>, edited: HTMLElement, refusals: ReturnType<typeof createRefusals>}>} */
+  /** @type {WeakMap<Element, {card: ReturnType<typeof createRoundCard>, omitted: HTMLElement, refusals: ReturnType<typeof createRefusals>}>} */
   const cards = new WeakMap();
 
   const root = el(
@@ -184,18 +184,18 @@ export function createPage({ i18n, theme, take, bring }) {
       ({ item, round }) => `${item.id}/${round}`,
       () => {
         const card = createRoundCard(i18n),
-          edited = el('p', { class: 'soft small', 'data-part': 'edited-projects' }),
+          omitted = el('p', { class: 'soft small', 'data-part': 'edited-projects' }),
           refusals = createRefusals(i18n, 'h4');
-        card.root.append(edited, refusals.root);
-        cards.set(card.root, { card, edited, refusals });
+        card.root.append(omitted, refusals.root);
+        cards.set(card.root, { card, omitted, refusals });
         return card.root;
       },
       (node, { item, round }) => {
         const parts = cards.get(node);
         if (!parts) return;
         parts.card.update(state, item, round, check);
-        setText(parts.edited, i18n.t('edited_projects'));
-        setShown(parts.edited, /** @type {any} */ (item.rounds)[round - 1].has_edited_projects);
+        setText(parts.omitted, i18n.t('edited_projects'));
+        setShown(parts.omitted, /** @type {any} */ (item.rounds)[round - 1].has_edited_projects);
         parts.refusals.update(i18n.t('not_counted'), round === item.round ? (found?.refused.get(item.id) ?? []) : []);
       },
     );
