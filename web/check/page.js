@@ -66,7 +66,7 @@ export function createPage({ i18n, theme, take, bring }) {
     rounds,
     el('div', { class: 'card', 'data-part': 'other-refused' }, other.root),
   );
-  /** @type {WeakMap<Element, {card: ReturnType<typeof createRoundCard>, refusals: ReturnType<typeof createRefusals>}>} */
+  /** @type {WeakMap<Element, {card: ReturnType<typeof createRoundCard>, omitted: HTMLElement, refusals: ReturnType<typeof createRefusals>}>} */
   const cards = new WeakMap();
 
   const root = el(
@@ -145,13 +145,13 @@ export function createPage({ i18n, theme, take, bring }) {
             empty,
             /** @type {any} */ ({
               type: WELCOME,
-              entry: done.book?.entries,
+              entry: done.finding?.entries,
               workshop: done.workshop,
               tallies: done.tallies,
             }),
           )
         : null;
-      finding.update(done, state);
+      finding.update(done);
       // On a phone, the finding for a new file would be below the screen.
       if (done && desk.log !== shown_log) finding.root.firstElementChild?.scrollIntoView({ block: 'nearest' });
       if (done) shown_log = desk.log;
@@ -159,17 +159,19 @@ export function createPage({ i18n, theme, take, bring }) {
       if (!done || !state) return;
       setWords(title, i18n.pick(state.workshop?.title));
       showSampleLabel(sample, i18n, state.workshop);
-      other.update(i18n.t('not_counted_other'), done.finding?.refused?.[''] ?? []);
-      setShown(/** @type {Element} */ (other.root.parentElement), (done.finding?.refused?.[''] ?? []).length > 0);
+      const refused = done.finding?.refused.get('') ?? [];
+      other.update(i18n.t('not_counted_other'), refused);
+      setShown(/** @type {Element} */ (other.root.parentElement), refused.length > 0);
       drawRounds(done, state);
     },
   };
 
   /** @param {Examined} done @param {import('../shared/store.js').State} state */
-  function drawRounds({ verdicts, finding: found }, state) {
+  function drawRounds({ finding: found }, state) {
+    // With this status every card shows its check code. There is no second count to give a verdict on.
     const check = /** @type {import('../records/checker.js').Check} */ ({
-      status: verdicts.every((one) => one.differences.length === 0) ? 'right' : 'wrong',
-      verdicts,
+      status: 'right',
+      verdicts: [],
       book: null,
       at: 1,
     });
@@ -182,16 +184,19 @@ export function createPage({ i18n, theme, take, bring }) {
       ({ item, round }) => `${item.id}/${round}`,
       () => {
         const card = createRoundCard(i18n),
+          omitted = el('p', { class: 'soft small', 'data-part': 'edited-projects' }),
           refusals = createRefusals(i18n, 'h4');
-        card.root.append(refusals.root);
-        cards.set(card.root, { card, refusals });
+        card.root.append(omitted, refusals.root);
+        cards.set(card.root, { card, omitted, refusals });
         return card.root;
       },
       (node, { item, round }) => {
-        cards.get(node)?.card.update(state, item, round, check);
-        cards
-          .get(node)
-          ?.refusals.update(i18n.t('not_counted'), round === item.round ? (found?.refused?.[item.id] ?? []) : []);
+        const parts = cards.get(node);
+        if (!parts) return;
+        parts.card.update(state, item, round, check);
+        setText(parts.omitted, i18n.t('edited_projects'));
+        setShown(parts.omitted, /** @type {any} */ (item.rounds)[round - 1].has_edited_projects);
+        parts.refusals.update(i18n.t('not_counted'), round === item.round ? (found?.refused.get(item.id) ?? []) : []);
       },
     );
   }

@@ -1,14 +1,13 @@
 // The days after: the plan is updated, the workshop moves to a restored backup or through its file, and everything is verified, exported and translated.
 
-import { existsSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { paragraphsOf, slidesOf, unzipped } from '../../plan/word_file.mjs';
-import { lanName, top } from '../../support/packages.mjs';
+import { lanName } from '../../support/packages.mjs';
 import { commandOutput, runCommand } from '../../support/program.mjs';
 import { entersMode } from '../room/editor.mjs';
 import { Records } from '../room/people.mjs';
-import { reportSkip } from '../room/skipped_checks.mjs';
 import { bytes } from '../room/taken_home.mjs';
 import { followPlan } from './completing.mjs';
 import { documentWording } from './local_texts.mjs';
@@ -132,9 +131,7 @@ async function verifyInBrowser(workshop, context, log, key) {
     'the verification page is done',
     () => document.body.dataset.view === 'done' && document.querySelector('.finding').dataset.verdict,
   );
-  if (finding === 'unproven' && !existsSync(join(top, 'build/wasm/record.wasm')))
-    reportSkip('signatures on the verification page', 'the WebAssembly library is not built');
-  else faults.compare('verification', 'verification page', finding, 'sound');
+  faults.compare('verification', 'verification page', finding, 'sound');
   faults.compare('verification', 'verification page: rounds', await page.eval(readRounds), expected);
   await screens.lookAt('verification page', page, 'verified');
   return page;
