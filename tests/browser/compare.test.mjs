@@ -107,11 +107,12 @@ inEachEngine('the comparison of workshops', (place) => {
       await page.eval(() => document.querySelector('[data-compare=excluded]').innerText),
       /again\.jsonl.*same workshop.*\n.*altered\.jsonl.*altered/,
     );
-    assert.deepEqual((await table(page, 'workshops')).map((row) => row.slice(1, 3).join(' ')).slice(0, 3), [
-      'Unproven 1000',
-      'Proven 1000',
-      'Unproven 1000',
-    ]);
+    const workshops = (await table(page, 'workshops')).slice(0, 3);
+    assert.deepEqual(
+      workshops.map((row) => row[1]),
+      ['Unproven', 'Proven', 'Unproven'],
+    );
+    for (const row of workshops) assert.match(row[3], /^100% 1,?000 of 1,?000$/);
     assert.deepEqual(await table(page, 'themes'), [
       ['تدريبُ الشباب', '2 · 40%', '1 ✓ · 70% +30 (A)', '', '2 · 0%', ''],
       ['Testing laboratory', '1 ✓ · 60%', '2 · 30% −30 (A)', '', '', ''],

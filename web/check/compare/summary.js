@@ -42,7 +42,7 @@ import { toNumber } from '../../shared/numbers.js';
  * @property {number} entries
  * @property {boolean} is_proven
  * @property {number} unproven_updates
- * @property {number} participants
+ * @property {number | null} participants as in the documents; only the server supplies it
  * @property {Vote[]} votes
  * @property {T[]} open_votes their titles
  * @property {string} priorities the id of the vote that adopted the plan's objectives; '' if there is none
@@ -126,7 +126,7 @@ export function summarise({ end, finding, workshop, tallies = [], overview }, se
     entries: finding.entries,
     is_proven: finding.verdict === 'sound',
     unproven_updates: finding.unproven_updates,
-    participants: served?.voters ?? overview.participants,
+    participants: served?.voters ?? null,
     // The winner of a runoff is already adopted in the vote that it settles.
     votes: workshop.items
       .filter(({ runoff_of }) => !runoff_of)

@@ -70,9 +70,10 @@ const row = (head, cells) =>
 
 /** @param {I18n} i18n @param {Column[]} columns */
 function workshopTable(i18n, columns) {
-  const heads = ['workshop', 'verification', 'participants', 'vote', 'turnout'].map((key) => [
-    i18n.t(`compare_${key}`),
-  ]);
+  const has_participants = columns.some(({ workshop }) => workshop.participants !== null),
+    heads = ['workshop', 'verification', ...(has_participants ? ['participants'] : []), 'vote', 'turnout'].map(
+      (key) => [i18n.t(`compare_${key}`)],
+    );
   const rows = columns.map((column, at) => {
     const { workshop, vote } = column,
       turnout = vote?.voters ? vote.ballots / vote.voters : 0,
@@ -86,7 +87,7 @@ function workshopTable(i18n, columns) {
             workshop.unproven_updates > 0 &&
             note(i18n.t('unproven_updates', { n: workshop.unproven_updates })),
         ],
-        [i18n.number(workshop.participants)],
+        ...(has_participants ? [[workshop.participants !== null && i18n.number(workshop.participants)]] : []),
         [
           ...(vote
             ? [el('bdi', null, i18n.pick(vote.title).text), note(methodName(i18n, vote.method))]
