@@ -79,7 +79,7 @@ struct audit_report {
     std::vector<std::string_view> yardsticks;  // what that was: "key", "checkpoint", "code"
     std::vector<found_code> codes;
     utc_seconds until = -1;          // the time that the proven entries reach, or all where none is; -1: there is none
-    bool is_resaved = false;         // an editor changed the encoding or line ends, or added empty lines
+    bool is_resaved = false;         // an editor added a byte-order mark or empty lines, or changed the line ends
     hash root{};                     // of all entries
     std::optional<note_key> key;     // whose signature was found right
     bool key_from_file = false;      // that key came with the log, so it proves nothing about who signed
@@ -134,9 +134,7 @@ public:
     // One line of the file, without its line feed.
     void add(std::string_view line);
 
-    // For whoever splits the file into lines (log_file_reader.hpp): it was converted from UTF-16, or its incomplete
-    // last line was left out.
-    void note_resaved() { counts_.is_resaved = true; }
+    // For whoever splits the file into lines (log_file_reader.hpp): its incomplete last line was left out.
     void note_cut_off() { counts_.is_cut_off = true; }
 
     // Whether any line so far is an entry or a part of the export trailer.

@@ -1,5 +1,5 @@
-// Splits a log file into lines for an audit, piece by piece, so that a log larger than the memory can be verified. It
-// accepts UTF-8 and UTF-16. One owner; the audit must outlive it.
+// Splits a log file into lines for an audit, piece by piece, so that a log larger than the memory can be verified.
+// One owner; the audit must outlive it.
 #pragma once
 
 #include <sawt/audit.hpp>
@@ -21,13 +21,14 @@ public:
     // Call it once, before audit::finish.
     void finish();
 
-private:
-    void add_utf16(std::string_view bytes);
-    void add_utf8(std::string_view text);
+    // Set if the first line, which has the agenda, is not UTF-8. An editor may then have saved the file in another
+    // encoding.
+    const std::optional<text_problem>& encoding_problem() const { return encoding_problem_; }
 
+private:
     audit& into_;
-    std::optional<text_encoding> encoding_;
-    std::string undecoded_;  // the start of the file until its encoding is known, then an incomplete UTF-16 character
+    bool is_first_line_ = true;
+    std::optional<text_problem> encoding_problem_;
     std::string line_;
     std::uint64_t bytes_ = 0;
 };

@@ -4,8 +4,6 @@
 #include "server/formats/election_case.hpp"
 #include "server/formats/unknown_members.hpp"
 
-#include <sawt/text_input.hpp>
-
 #include <algorithm>
 
 namespace sawt::formats {
@@ -28,7 +26,7 @@ void apply_choices(json& head, const count_choices& choices) {
 }
 
 counted_file count_json(std::string text, const count_choices& choices) {
-    case_text file(blank_invisible_characters(std::move(text)));
+    case_text file(std::move(text));
     json head = file.parse_head();
     apply_choices(head, choices);
     unknown_members unknown(head);

@@ -1,12 +1,14 @@
 // Reading JSON from outside: limits first, then the text itself, strictly.
 #include <sawt/canonical.hpp>
 
-#include "server/record/json_syntax_problem.hpp"
+#include "server/record/utf8.hpp"
 
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
+#include <array>
 #include <cstdint>
+#include <cstdio>
 #include <utility>
 #include <vector>
 
@@ -46,6 +48,27 @@ std::string limit_problem(std::string_view text, const json_limits& limits) {
     return {};
 }
 
+// The parser's own message, after a position that counts characters instead of bytes. A character outside ASCII is
+// named, because it may be invisible. The parser quotes the text up to a byte, so the quotation is cut to valid UTF-8.
+std::string syntax_problem(std::string_view text, std::size_t at, const json::exception& error) {
+    constexpr std::size_t message_bytes_max = 300;
+    std::string problem = place_of(text, at);
+    if (const char32_t found = first_character(text.substr(at)).value; found >= 0x80) {
+        std::array<char, 32> name{};
+        std::snprintf(name.data(), name.size(), "character U+%04X: ", static_cast<unsigned>(found));
+        problem += name.data();
+    }
+    std::string_view message = error.what();
+    const bool has_position = dynamic_cast<const json::parse_error*>(&error) != nullptr;
+    message = message.substr(message.find(has_position ? ": " : "] ") + 2, message_bytes_max);
+    while (!message.empty()) {
+        const std::size_t bytes = first_character(message).bytes;
+        problem.append(bytes > 0 ? message.substr(0, bytes) : "…");
+        message.remove_prefix(std::max<std::size_t>(bytes, 1));
+    }
+    return problem;
+}
+
 // Builds the value while it is read. A member that comes twice ends the reading: readers differ on which of the two
 // counts, and a ballot must mean the same to all of them.
 class strict_builder {
@@ -77,7 +100,7 @@ public:
     }
 
     bool parse_error(std::size_t position, const std::string&, const json::exception& error) {
-        problem = json_syntax_problem(text_, position > 0 ? position - 1 : 0, error.what());
+        problem = syntax_problem(text_, std::min(position > 0 ? position - 1 : 0, text_.size()), error);
         return false;
     }
 
@@ -136,7 +159,7 @@ std::variant<nlohmann::json, text_problem> parse_json_file(std::string bytes, co
     auto text = decode_text(std::move(bytes));
     if (auto* problem = std::get_if<text_problem>(&text)) return std::move(*problem);
     json value;
-    std::string problem = parse_into(value, blank_invisible_characters(std::get<std::string>(std::move(text))), limits);
+    std::string problem = parse_into(value, std::get<std::string>(text), limits);
     if (!problem.empty()) return text_problem{std::move(problem)};
     return value;
 }

@@ -2,22 +2,14 @@
 
 #include "server/record/utf8.hpp"
 
-#include <utf8proc.h>
-
 #include <algorithm>
-#include <array>
+#include <cstdint>
 
 namespace sawt {
 
 namespace {
 
 constexpr std::string_view utf8_byte_order_mark = "\xEF\xBB\xBF";
-
-void append_character(char32_t value, std::string& into) {
-    std::array<utf8proc_uint8_t, 4> bytes{};
-    into.append(
-        bytes.begin(), bytes.begin() + utf8proc_encode_char(static_cast<utf8proc_int32_t>(value), bytes.data()));
-}
 
 // The soft hyphen, zero-width characters, and direction marks, embeddings and isolates.
 bool is_invisible_character(char32_t c) {
@@ -60,69 +52,12 @@ std::string position_in(std::string_view text, std::size_t offset) {
         std::to_string(std::count_if(line.begin(), line.end(), starts_character) + 1);
 }
 
-text_encoding detect_encoding(std::string_view first_bytes) {
-    if (first_bytes.size() < 2) return text_encoding::utf8;
-    if (first_bytes.starts_with("\xFF\xFE")) return text_encoding::utf16_little_endian;
-    if (first_bytes.starts_with("\xFE\xFF")) return text_encoding::utf16_big_endian;
-    const auto is_ascii = [](char byte) { return byte != 0 && static_cast<std::uint8_t>(byte) < 0x80; };
-    if (is_ascii(first_bytes[0]) && first_bytes[1] == 0) return text_encoding::utf16_little_endian;
-    if (first_bytes[0] == 0 && is_ascii(first_bytes[1])) return text_encoding::utf16_big_endian;
-    return text_encoding::utf8;
-}
-
-std::size_t append_utf16(std::string_view bytes, text_encoding encoding, std::string& into) {
-    const std::size_t high = encoding == text_encoding::utf16_big_endian ? 0 : 1;
-    const auto unit = [&](std::size_t at) {
-        return static_cast<char32_t>(static_cast<std::uint8_t>(bytes[at + high])) << 8U |
-            static_cast<std::uint8_t>(bytes[at + 1 - high]);
-    };
-    std::size_t at = 0;
-    for (; at + 2 <= bytes.size(); at += 2) {
-        char32_t value = unit(at);
-        if (value >= 0xD800 && value <= 0xDFFF) {
-            if (value >= 0xDC00 || at + 4 > bytes.size() || (unit(at + 2) & 0xFC00U) != 0xDC00) break;
-            at += 2;
-            value = 0x10000 + ((value - 0xD800) << 10U) + (unit(at) - 0xDC00);
-        }
-        append_character(value, into);
-    }
-    return at;
-}
-
 std::variant<std::string, text_problem> decode_text(std::string bytes) {
-    bool is_complete = true;
-    if (const text_encoding encoding = detect_encoding(bytes); encoding != text_encoding::utf8) {
-        std::string decoded;
-        is_complete = append_utf16(bytes, encoding, decoded) == bytes.size();
-        bytes = std::move(decoded);
-    }
     if (bytes.starts_with(utf8_byte_order_mark)) bytes.erase(0, utf8_byte_order_mark.size());
     normalize_line_ends(bytes);
     const std::size_t valid = valid_text_length(bytes);
-    if (is_complete && valid == bytes.size()) return bytes;
+    if (valid == bytes.size()) return bytes;
     return text_problem{"is not UTF-8 text (" + position_in(bytes, valid) + "); save it as UTF-8"};
-}
-
-std::string blank_invisible_characters(std::string json_text) {
-    std::size_t kept = 0;
-    bool in_string = false;
-    bool is_escaped = false;
-    for (std::size_t at = 0; at < json_text.size();) {
-        const char byte = json_text[at];
-        if (!in_string && static_cast<std::uint8_t>(byte) >= 0x80) {
-            const utf8_character next = first_character(std::string_view(json_text).substr(at));
-            if (is_invisible_character(next.value) || is_unicode_space(next.value)) {
-                json_text[kept++] = ' ';
-                at += next.bytes;
-                continue;
-            }
-        }
-        if (byte == '"' && !is_escaped) in_string = !in_string;
-        is_escaped = in_string && byte == '\\' && !is_escaped;
-        json_text[kept++] = json_text[at++];
-    }
-    json_text.resize(kept);
-    return json_text;
 }
 
 std::string clean_pasted(std::string_view text) {

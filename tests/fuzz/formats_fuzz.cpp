@@ -28,7 +28,7 @@ json counted_as(const std::string& text, const formats::count_choices& choices) 
 // Parsing in batches accepts exactly the cases that parsing the whole text accepts.
 void compare_with_whole_case(const std::string& text) {
     json whole;
-    if (const auto file = parse_json(blank_invisible_characters(text))) {
+    if (const auto file = parse_json(text)) {
         auto counted = count_case(*file);
         if (auto* result = std::get_if<json>(&counted)) whole = std::move(*result);
     }

@@ -24,7 +24,7 @@ std::variant<std::string, sawt::text_problem> decode_vector(const nlohmann::json
 
 }  // namespace
 
-TEST_CASE("UTF-8 and UTF-16 files with any line ends give the same text") {
+TEST_CASE("UTF-8 files with any line ends give the same text") {
     for (const auto& vector : text_vectors("decoded")) {
         INFO(vector.at("name"));
         CHECK(std::get<std::string>(decode_vector(vector)) == vector.at("text").get<std::string>());
@@ -45,37 +45,27 @@ TEST_CASE("Pasted values lose surrounding spaces and invisible characters") {
         CHECK(sawt::clean_pasted(pair[0].get<std::string>()) == pair[1].get<std::string>());
 }
 
-TEST_CASE("Invisible characters are ignored between JSON values and kept inside texts") {
-    const auto read = sawt::parse_json_file("[\u200e\"a\\\"\u200f\\\\\"\u00a0,\u200b1]");
+TEST_CASE("Invisible characters are kept inside texts") {
+    const auto read = sawt::parse_json_file("[\"a\\\"\u200f\\\\\",1]");
     CHECK(std::get<nlohmann::json>(read) == nlohmann::json{"a\"\u200f\\", 1});
 }
 
-TEST_CASE("A typing error in JSON is named, with its column in characters") {
+TEST_CASE("An error in JSON has its line, its column in characters, and the parser's message as valid UTF-8") {
     const std::vector<std::pair<std::string, std::string>> cases{
-        {"{\"t\":\"ورشة\"،\"n\":1}", "line 1, column 12: write a Latin comma (,) instead of ،"},
-        {"{\"t\":\"ورشة”,\n\"n\":1}", "line 1, column 11: write a straight quotation mark (\") instead of ”"},
-        {"{\"t\":\"ورشة”,\"n\":1}", "line 1, column 11: write a straight quotation mark (\") instead of ”"},
-        {"{“t”:1}", "line 1, column 2: write a straight quotation mark (\") instead of “"},
-        {"{'t':1}", "line 1, column 2: write a straight quotation mark (\") instead of '"},
-        {"{\"t\":1,\n}", "line 1, column 7: remove this comma before }"},
-        {"[1,]", "line 1, column 3: remove this comma before ]"},
-        {"{\"t\":\"أ\"\n \"n\":1}", "line 2, column 2: a comma or } is missing before this"},
-        {"{\"t\" 1}", "line 1, column 6: a colon (:) is missing before this"},
-        {"{\"t\":[1}", "line 1, column 8: ] is missing before this"},
-        {"{\"t\":}", "line 1, column 6: a value is missing"},
-        {"{\"n\":٣}", "line 1, column 6: write numbers with the digits 0 to 9"},
-        {"{ // note\n}", "line 1, column 3: JSON does not allow comments"},
-        {"{title:1}", "line 1, column 2: unexpected title; put text in quotation marks"},
-        {"[ورشة]", "line 1, column 2: unexpected ورشة; put text in quotation marks"},
-        {"[\"a\nb\"]", "line 1, column 2: this text has no closing quotation mark on its line"},
-        {"[\"a\tb\"]", "line 1, column 4: a text cannot contain a tab"},
-        {"[\"C:\\Users\"]", "line 1, column 5: this escape is not valid"},
-        {"{\"t\":[1", "line 1, column 8: the text ends too early"},
-        {"{} {}", "line 1, column 4: unexpected text after the end"},
-        {" \n", "is empty"},
+        {"{\"t\":\"ورشة\"،\"n\":1}", "line 1, column 12: character U+060C: syntax error"},
+        {"{“t”:1}", "line 1, column 2: character U+201C: syntax error"},
+        {"[1,\n\u00a02]", "line 2, column 1: character U+00A0: syntax error"},
+        {"[1\u200e]", "line 1, column 3: character U+200E: syntax error"},
+        {"{\"t\":1,\n}", "line 2, column 1: syntax error while parsing object key - unexpected '}'"},
+        {"[\n1e999]", "line 2, column 5: number overflow"},
+        {"{\"t\":[1", "line 1, column 8: syntax error while parsing array - unexpected end of input"},
+        {"", "line 1, column 1: syntax error while parsing value - unexpected end of input"},
+        {"[\"" + std::string(100'000, 'a'), "line 1, column 100003: syntax error"},
     };
     for (const auto& [typed, expected] : cases) {
-        INFO(typed);
-        CHECK(sawt::parse_problem(typed).substr(0, expected.size()) == expected);
+        const std::string problem = sawt::parse_problem(typed);
+        CHECK(problem.substr(0, expected.size()) == expected);
+        CHECK(problem.size() < 400);
+        CHECK_NOTHROW(nlohmann::json(problem).dump());
     }
 }

@@ -4,6 +4,7 @@
 // memory from the heap.
 #define OPENSSL_SUPPRESS_DEPRECATED
 #include <openssl/sha.h>
+#include <sodium.h>
 
 #include <algorithm>
 #include <bit>
@@ -24,16 +25,6 @@ template <class... Piece> hash sha256_of(const Piece&... pieces) {
 
 constexpr std::array<std::uint8_t, 1> leaf_prefix{0x00};
 constexpr std::array<std::uint8_t, 1> node_prefix{0x01};
-
-constexpr std::string_view base64_digits = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-
-constexpr std::array<std::uint8_t, 256> base64_values = [] {
-    std::array<std::uint8_t, 256> values{};
-    values.fill(0xFF);  // no digit
-    for (std::size_t i = 0; i < base64_digits.size(); ++i)
-        values[static_cast<std::uint8_t>(base64_digits[i])] = static_cast<std::uint8_t>(i);
-    return values;
-}();
 
 }  // namespace
 
@@ -87,49 +78,30 @@ std::string to_base64(std::span<const std::uint8_t> bytes) {
     return text;
 }
 
+// libsodium's sizes include a null byte at the end of the text.
 void append_base64(std::string& into, std::span<const std::uint8_t> bytes) {
     const std::size_t before = into.size();
-    into.resize(before + (bytes.size() + 2) / 3 * 4, '=');
-    char* to = into.data() + before;
-    const auto put = [&to](std::uint32_t triple, int digits) {
-        for (int i = 0; i < digits; ++i) *to++ = base64_digits[triple >> (18 - 6 * i) & 63];
-    };
-    std::size_t at = 0;
-    for (; at + 3 <= bytes.size(); at += 3)
-        put(std::uint32_t{bytes[at]} << 16 | std::uint32_t{bytes[at + 1]} << 8 | bytes[at + 2], 4);
-    if (bytes.size() - at == 1) put(std::uint32_t{bytes[at]} << 16, 2);
-    if (bytes.size() - at == 2) put(std::uint32_t{bytes[at]} << 16 | std::uint32_t{bytes[at + 1]} << 8, 3);
+    into.resize(before + sodium_base64_encoded_len(bytes.size(), sodium_base64_VARIANT_ORIGINAL));
+    sodium_bin2base64(&into[before], into.size() - before, bytes.data(), bytes.size(), sodium_base64_VARIANT_ORIGINAL);
+    into.pop_back();
 }
 
+// libsodium 1.0.18 takes any byte outside ASCII for a digit, so the result must encode to the same text.
 std::optional<std::vector<std::uint8_t>> from_base64(std::string_view text) {
-    if (text.size() % 4 != 0) return std::nullopt;
-    const std::size_t padding = text.ends_with("==") ? 2 : text.ends_with('=') ? 1 : 0;
-    std::vector<std::uint8_t> bytes;
-    bytes.reserve(text.size() / 4 * 3);
-    std::uint32_t bits = 0;
-    for (std::size_t at = 0; at < text.size(); ++at) {
-        const std::uint8_t digit =
-            at < text.size() - padding ? base64_values[static_cast<std::uint8_t>(text[at])] : std::uint8_t{0};
-        if (digit > 63) return std::nullopt;
-        bits = bits << 6 | digit;
-        if (at % 4 != 3) continue;
-        for (const int shift : {16, 8, 0}) bytes.push_back(static_cast<std::uint8_t>(bits >> shift));
-    }
-    for (std::size_t i = 0; i < padding; ++i) {
-        if (bytes.back() != 0) return std::nullopt;  // bits that no byte has room for
-        bytes.pop_back();
-    }
+    std::vector<std::uint8_t> bytes(text.size() + 1);  // never a null pointer
+    std::size_t size = 0;
+    if (sodium_base642bin(bytes.data(), bytes.size(), text.data(), text.size(), nullptr, &size, nullptr,
+            sodium_base64_VARIANT_ORIGINAL) != 0)
+        return std::nullopt;
+    bytes.resize(size);
+    if (to_base64(bytes) != text) return std::nullopt;
     return bytes;
 }
 
 std::string to_hex(std::span<const std::uint8_t> bytes) {
-    constexpr std::string_view digits = "0123456789abcdef";
-    std::string text;
-    text.reserve(bytes.size() * 2);
-    for (const std::uint8_t byte : bytes) {
-        text += digits[byte >> 4];
-        text += digits[byte & 15];
-    }
+    std::string text(bytes.size() * 2 + 1, '\0');
+    sodium_bin2hex(text.data(), text.size(), bytes.data(), bytes.size());
+    text.pop_back();
     return text;
 }
 
