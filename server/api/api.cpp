@@ -136,6 +136,7 @@ std::vector<route> api::route_table() {
         {get, workshop + "consistency", participant, &api::prove_growth, {.online = true}},
         {get, workshop + "transfers", participant, &api::list_transfers, {.online = true}},
         {get, workshop + "ballots", organiser, &api::download_ballots, {.method_first = true, .when_stopped = true}},
+        {get, workshop + "plan.docx", organiser, &api::retired_word_file, {.method_first = true, .when_stopped = true}},
         {get, workshop + "export-progress", anyone, &api::export_progress, {.when_stopped = true}},
     };
     // The log of a stopped workshop is as it was, and can be taken home.

@@ -68,6 +68,7 @@ private:
 
     route::handler number, metrics, plan, list_workshops, found, add_sample, no_route;
     route::handler replace_agenda, set_archived, delete_workshop, change_keys, download, download_ballots;
+    route::handler retired_word_file;
     route::handler export_progress, upload_image, image, get_roster, post_roster, download_attendance;
     route::handler hello, cast, results, whole_round, checkpoint, prove, prove_growth;
     route::handler list_questions, post_question, list_cards;

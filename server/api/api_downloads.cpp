@@ -99,6 +99,10 @@ void api::download(const net::request& asked, room_host* host, const answer& don
     if (!downloads_.take(host->code(), std::move(make))) done(error(429, "too-many-messages", asked));
 }
 
+void api::retired_word_file(const net::request& asked, room_host* /*host*/, const answer& done) {
+    done(error(410, "not-found", asked, "plan.docx is retired: use strategy.docx or minutes.docx"));
+}
+
 // The id is known only to whoever asked for the download, so no key is needed. A node that does not have the export
 // answers late: the open connection steers a balancer that counts connections to another node for the next request.
 void api::export_progress(const net::request& asked, room_host* host, const answer& done) {

@@ -10,12 +10,15 @@ void add_export_command(CLI::App& app, int& status) {
     const auto kept = std::make_shared<export_options>();
     auto& exported = *kept;
     CLI::App* exporting = app.add_subcommand("export",
-        "Export a whole workshop, or its vote log, signed log, workbook, report, action plan, agenda or ballots; no running server is needed");
+        "Export a whole workshop, or its vote log, signed log, workbook, report, minutes, strategy, agenda or ballots; no running server is needed");
     exporting->add_option("CODE", exported.code, "The workshop's six-digit code")->required();
     exporting
         ->add_option("--format", exported.format,
-            "votes (the vote log in Excel), votes-csv (the same as CSV), workshop (everything, for another server), template (agenda and images), jsonl, csv, xlsx, report (HTML), minutes, strategy or plan (Word; plan is the strategy with all decisions, or else the minutes), progress (Word: the progress report), preview (the strategy as HTML), slides (PowerPoint: the results), strategy-slides (PowerPoint: the strategy), hand-over (all results in a ZIP file), agenda or comparison (results and plan as JSON); for the ballots of one vote: blt, preflib, pabulib or abif (default: by the extension of -o, else jsonl)")
-        ->check(CLI::IsMember({"votes", "votes-csv", "workshop", "template", "jsonl", "csv", "xlsx", "report", "plan",
+            "votes (the vote log in Excel), votes-csv (the same as CSV), workshop (everything, for another server), template (agenda and images), jsonl, csv, xlsx, report (HTML), minutes or strategy (Word), progress (Word: the progress report), preview (the strategy as HTML), slides (PowerPoint: the results), strategy-slides (PowerPoint: the strategy), hand-over (all results in a ZIP file), agenda or comparison (results and plan as JSON); for the ballots of one vote: blt, preflib, pabulib or abif (default: by the extension of -o, else jsonl)")
+        ->check([](const std::string& name) -> std::string {
+            return name == "plan" ? "the format plan is retired; use strategy or minutes" : "";
+        })
+        ->check(CLI::IsMember({"votes", "votes-csv", "workshop", "template", "jsonl", "csv", "xlsx", "report",
             "minutes", "strategy", "progress", "preview", "slides", "strategy-slides", "hand-over", "agenda",
             "comparison", "blt", "preflib", "pabulib", "abif"}));
     exporting->add_option("--item", exported.item, "For blt, preflib, pabulib and abif: the id of the vote");
@@ -30,7 +33,7 @@ void add_export_command(CLI::App& app, int& status) {
         ->capture_default_str();
     exporting
         ->add_option("--version", exported.version,
-            "For strategy, strategy-slides, preview, plan, report and slides: the number of an approved version")
+            "For strategy, strategy-slides, preview, report and slides: the number of an approved version")
         ->check(CLI::Range(1U, 1'000'000U));
     exporting->add_option("--report", exported.report, "For progress: the number of an issued report")
         ->check(CLI::Range(1U, 1'000'000U));

@@ -14,7 +14,7 @@ std::string export_format_of(const export_options& with) {
     if (const auto* format = formats::format_by_extension(with.to)) return std::string(format->name);
     // Any other ".json" is left to the log, which scripts have always got under that name.
     constexpr auto endings = std::to_array<std::pair<const char*, const char*>>(
-        {{".csv", "csv"}, {".xlsx", "xlsx"}, {".html", "report"}, {".htm", "report"}, {".docx", "plan"},
+        {{".csv", "csv"}, {".xlsx", "xlsx"}, {".html", "report"}, {".htm", "report"}, {".docx", "docx"},
             {".pptx", "slides"}, {".sawt", "workshop"}, {".zip", "hand-over"}, {"agenda.json", "agenda"}});
     const std::string path = formats::lower_case(with.to);
     for (const auto& [ending, format] : endings)
@@ -27,12 +27,13 @@ hall::plan_choice plan_choice_of(const export_options& with) {
 }
 
 std::optional<std::string> export_option_problem(const export_options& with, const std::string& format) {
+    if (format == "docx") return "a Word file needs --format strategy or --format minutes";
     const bool is_of_round = formats::format_named(format) != nullptr;
     if (is_of_round && with.item.empty()) return format + " holds the ballots of one vote; name it with --item";
     if (!is_of_round && (!with.item.empty() || with.round != 0))
         return "--item and --round need --format blt, preflib, pabulib or abif";
     if (with.as == "adopted" && !hall::has_plan_versions(format))
-        return "--as adopted needs --format strategy, strategy-slides, preview, plan, report or slides";
+        return "--as adopted needs --format strategy, strategy-slides, preview, report or slides";
     if (auto why = hall::plan_choice_problem(plan_choice_of(with), format, "--")) return why;
     if (with.omits_annex && format != "report") return "--no-annex needs --format report";
     if (!with.passphrase_file.empty() && format != "workshop" && format != "template")

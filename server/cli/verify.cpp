@@ -2,7 +2,7 @@
 #include "server/cli/input_file.hpp"
 #include "server/cli/terminal.hpp"
 #include "server/cli/verified.hpp"
-#include "server/downloads/zip_reader.hpp"
+#include "server/zip/zip_reader.hpp"
 
 #include <sawt/checkpoint.hpp>
 #include <sawt/log_file_reader.hpp>
@@ -105,6 +105,7 @@ int verify(const verify_options& with) {
     reader.finish();
 
     const audit_report found = check.finish();
+    if (const auto& why = reader.encoding_problem()) fail(0, name + " " + why->text);
     if (found.is_not_a_log) return fail(2, name + " is not a Sawt log" + advice);
     if (!found.checkpoint_problem.empty() && found.is != audit_report::verdict::altered)
         return fail(2,

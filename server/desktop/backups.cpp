@@ -1,7 +1,7 @@
 #include "server/desktop/backups.hpp"
 
-#include "server/downloads/zip_archive.hpp"
-#include "server/downloads/zip_reader.hpp"
+#include "server/zip/zip_output.hpp"
+#include "server/zip/zip_reader.hpp"
 #include "server/log/advice.hpp"
 #include "server/log/data_folder.hpp"
 #include "server/platform/rename.hpp"
@@ -43,16 +43,14 @@ std::variant<platform::file, problem> zip_folder(const fs::path& folder, utc_sec
     const auto cannot = [](boost::system::error_code why) {
         return problem{log::sentence("cannot write the backup", why)};
     };
-    auto archive = hall::zip_archive::make(now);
-    if (!archive) return cannot(archive.error());
-    archive->make_private();
+    hall::zip_output archive({.modified = now, .is_private = true});
     for (const std::string& name : backup_file_names()) {
         if (std::error_code failed; !fs::exists(folder / name, failed) && !failed) continue;
         auto file = platform::file::open(folder / name, platform::file::mode::open_or_create);
         if (const auto failed = file ? file->measure() : file.error()) return cannot(failed);
-        archive->add("sawt-backup/" + name, *file);
+        archive.add("sawt-backup/" + name, *file);
     }
-    auto zipped = std::move(*archive).finish();
+    auto zipped = std::move(archive).finish();
     if (!zipped) return cannot(zipped.error());
     return std::move(*zipped);
 }

@@ -22,7 +22,6 @@ struct declared_download {
 
 inline constexpr std::array declared_downloads{
     declared_download{"report.html", download_audience::publishing},
-    declared_download{"plan.docx", download_audience::organisers},
     declared_download{"strategy.docx", download_audience::organisers},
     declared_download{"strategy.html", download_audience::organisers},
     declared_download{"minutes.docx", download_audience::organisers},

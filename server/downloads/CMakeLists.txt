@@ -1,5 +1,3 @@
 # Export files made from a stored log, for both the HTTP API and `sawt export`.
-pkg_check_modules(ARCHIVE REQUIRED IMPORTED_TARGET libarchive)
-find_package(ZLIB REQUIRED)
 sawt_layer(downloads)
-target_link_libraries(sawt_downloads PUBLIC sawt_formats sawt_log PRIVATE sawt_xlsx PkgConfig::ARCHIVE PkgConfig::SODIUM ZLIB::ZLIB)
+target_link_libraries(sawt_downloads PUBLIC sawt_formats sawt_log sawt_zip PRIVATE sawt_xlsx PkgConfig::SODIUM)

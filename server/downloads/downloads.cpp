@@ -7,8 +7,9 @@
 #include "server/export/plain_text/read_me.hpp"
 #include "server/export/html/report.hpp"
 #include "server/export/html/strategy_html.hpp"
-#include "server/downloads/workbook_file.hpp"
-#include "server/downloads/zip_archive.hpp"
+#include "server/export/xlsx/vote_log_workbook.hpp"
+#include "server/export/xlsx/workbook.hpp"
+#include "server/zip/zip_output.hpp"
 #include "server/downloads/image_export.hpp"
 #include "server/downloads/log_replay.hpp"
 #include "server/downloads/roster_store.hpp"
@@ -26,6 +27,7 @@
 #include <algorithm>
 #include <array>
 #include <chrono>
+#include <list>
 
 namespace sawt::hall {
 
@@ -40,7 +42,6 @@ constexpr std::array kinds{
     download_kind{download_format::csv, "csv", "log.csv", ".csv", "text/csv; charset=utf-8"},
     download_kind{download_format::xlsx, "xlsx", "log.xlsx", ".xlsx", excel_type},
     download_kind{download_format::report, "report", "report.html", ".html", "text/html; charset=utf-8"},
-    download_kind{download_format::plan, "plan", "plan.docx", "-plan.docx", word_type},
     download_kind{download_format::hand_over, "hand-over", "hand-over.zip", ".zip", "application/zip"},
     download_kind{download_format::agenda, "agenda", "agenda.json", "-agenda.json", "application/json; charset=utf-8"},
     download_kind{download_format::comparison, "comparison", "comparison.json", "-comparison.json",
@@ -88,9 +89,8 @@ struct entry_pass {
     }
 };
 
-// Writes log.jsonl to a file or a compressor.
-template <class Output> struct jsonl_writer {
-    Output& to;
+struct jsonl_writer {
+    platform::file& to;
     const note_signer* signer;
     std::span<const closing_checkpoint> transfers;
     log_seal seal{};
@@ -106,7 +106,7 @@ template <class Output> struct jsonl_writer {
 };
 
 boost::system::error_code write_jsonl(const entry_pass& entries, const note_signer* signer, platform::file& to) {
-    jsonl_writer<platform::file> lines{to, signer, entries.transfers};
+    jsonl_writer lines{to, signer, entries.transfers};
     if (const auto failed = entries.run([&](const log::stored_entry& one) { lines.add(one); })) return failed;
     lines.end();
     return to.finish();
@@ -197,14 +197,13 @@ std::string plan_html(const exporting::minutes& told, std::string_view language)
 }
 
 bool is_office_document(download_format format) {
-    return format == download_format::plan || format == download_format::minutes ||
-        format == download_format::strategy || format == download_format::progress ||
-        format == download_format::slides || format == download_format::strategy_slides;
+    return format == download_format::minutes || format == download_format::strategy ||
+        format == download_format::progress || format == download_format::slides ||
+        format == download_format::strategy_slides;
 }
 
-exporting::content::document_kind document_kind_of(const exporting::minutes& told, download_format format) {
+exporting::content::document_kind document_kind_of(download_format format) {
     using exporting::content::document_kind;
-    if (format == download_format::plan) return exporting::content::default_document(told);
     return format == download_format::minutes ? document_kind::minutes : document_kind::strategy;
 }
 
@@ -228,17 +227,17 @@ boost::system::result<platform::file> make_document(
         ? exporting::strategy_presentation(in, told)
         : exporting::word_document(in,
               format == download_format::progress ? exporting::progress_report(in, told)
-                                                  : exporting::strategy_of(in, told, document_kind_of(told, format)));
+                                                  : exporting::strategy_of(in, told, document_kind_of(format)));
     return office_file(package, told.until);
 }
 
 boost::system::result<platform::file> make_workbook(const entry_pass& entries, std::string_view language) {
     const exporting::minutes told = minutes_for(entries.folded, download_format::xlsx);
     const exporting::log_table table(entries.folded, told);
-    workbook_file book(told, table, &platform::local_offset);
+    workbook book(told, table, language, &platform::local_offset);
     if (const auto failed = entries.run([&](const log::stored_entry& one) { book.add(table.read(one.line)); }))
         return failed;
-    return book.make(language);
+    return std::move(book).finish();
 }
 
 boost::system::result<platform::file> make_vote_log(
@@ -253,66 +252,74 @@ boost::system::result<platform::file> make_vote_log(
 boost::system::result<platform::file> make_hand_over(
     const entry_pass& entries, const exporting::minutes& told, const note_signer* signer) {
     const exporting::log_table table(entries.folded, told);
-    workbook_file book(told, table, &platform::local_offset);
-    deflated_text csv(deflated_text::effort::fast), jsonl(deflated_text::effort::fast);
-    jsonl_writer<deflated_text> lines{jsonl, signer, entries.transfers};
-    csv.write(exporting::csv_head(table));
+    const workshop& state = entries.folded.state();
+    auto csv = platform::file::scratch(), jsonl = platform::file::scratch();
+    if (!csv) return csv.error();
+    if (!jsonl) return jsonl.error();
+    std::list<workbook> books;
+    for (const std::string& language : state.plan().languages)
+        books.emplace_back(told, table, language, &platform::local_offset);
+    jsonl_writer lines{*jsonl, signer, entries.transfers};
+    csv->write(exporting::csv_head(table));
     const auto failed = entries.run([&](const log::stored_entry& one) {
         const exporting::log_row row = table.read(one.line);
-        book.add(row);
-        csv.write(exporting::csv_line(table, row));
+        for (workbook& book : books) book.add(row);
+        csv->write(exporting::csv_line(table, row));
         lines.add(one);
     });
     if (failed) return failed;
     lines.end();
+    if (const auto unwritten = csv->finish()) return unwritten;
+    if (const auto unwritten = jsonl->finish()) return unwritten;
 
-    const workshop& state = entries.folded.state();
     const std::string folder = "sawt-" + state.code() + "/";
-    auto archive = zip_archive::make(entries.folded.until());
-    if (!archive) return archive.error();
+    zip_output archive({.modified = entries.folded.until(), .is_large = true});
     const auto images = images_in_log(entries.from, entries.folded);
     if (!images) return images.error();
-    archive->add(
+    archive.add(
         folder + "READ-ME.txt", exporting::read_me(told, &platform::local_offset, signer != nullptr, !images->empty()));
     // People take the report and the plan page out of the archive to publish them.
     const auto published = minutes_with_images(entries, download_format::report);
     if (!published) return published.error();
     for (const std::string& language : state.plan().languages) {
-        archive->add(folder + "report-" + language + ".html", report_html(*published, language));
-        const auto sheets = book.make(language);
+        archive.add(folder + "report-" + language + ".html", report_html(*published, language));
+        const auto sheets = std::move(books.front()).finish();
+        books.pop_front();
         if (!sheets) return sheets.error();
-        archive->add_stored(folder + "sheets-" + language + ".xlsx", *sheets);
-        const auto plan = make_document(told, download_format::plan, language);
-        if (!plan) return plan.error();
-        archive->add_stored(folder + "plan-" + language + ".docx", *plan);
-        if (!told.strategy.plan.objectives.empty()) {
-            const auto minutes = make_document(told, download_format::minutes, language);
-            if (!minutes) return minutes.error();
-            archive->add_stored(folder + "minutes-" + language + ".docx", *minutes);
+        archive.add(folder + "sheets-" + language + ".xlsx", *sheets);
+        const bool has_strategy = exporting::content::has_strategy(told);
+        if (has_strategy) {
+            const auto strategy = make_document(told, download_format::strategy, language);
+            if (!strategy) return strategy.error();
+            archive.add(folder + "strategy-" + language + ".docx", *strategy);
+        }
+        const auto minutes = make_document(told, download_format::minutes, language);
+        if (!minutes) return minutes.error();
+        archive.add(folder + "minutes-" + language + ".docx", *minutes);
+        if (has_strategy) {
             const auto deck = make_document(told, download_format::strategy_slides, language);
             if (!deck) return deck.error();
-            archive->add_stored(folder + "strategy-" + language + ".pptx", *deck);
+            archive.add(folder + "strategy-" + language + ".pptx", *deck);
         }
         const auto slides = make_document(told, download_format::slides, language);
         if (!slides) return slides.error();
-        archive->add_stored(folder + "slides-" + language + ".pptx", *slides);
-        archive->add(folder + "plan-" + language + ".html", plan_html(*published, language));
+        archive.add(folder + "slides-" + language + ".pptx", *slides);
+        archive.add(folder + "plan-" + language + ".html", plan_html(*published, language));
         const auto votes = vote_log_excel_file(document_voice(told, language), entries.folded, told);
         if (!votes) return votes.error();
-        archive->add_stored(folder + "vote-log-" + language + ".xlsx", *votes);
+        archive.add(folder + "vote-log-" + language + ".xlsx", *votes);
     }
-    archive->add_deflated(folder + "log.csv", {&csv});
-    archive->add_deflated(folder + "log.jsonl", {&jsonl});
+    archive.add(folder + "log.csv", *csv);
+    archive.add(folder + "log.jsonl", *jsonl);
     if (signer != nullptr) {
-        archive->add(folder + "checkpoint.txt", signed_checkpoint(state.tree(), state.last(), *signer));
-        archive->add(folder + "log-key.txt", to_text(signer->key()) + "\n");
+        archive.add(folder + "checkpoint.txt", signed_checkpoint(state.tree(), state.last(), *signer));
+        archive.add(folder + "log-key.txt", to_text(signer->key()) + "\n");
     }
-    if (const net::page* check = net::find_page("check")) archive->add(folder + "check.html", check->plain);
+    if (const net::page* check = net::find_page("check")) archive.add(folder + "check.html", check->plain);
     if (const net::page* rules = net::find_page("counting-rules.txt"))
-        archive->add(folder + "counting-rules.txt", rules->plain);
-    if (const auto unread = add_images(entries.from, state.code(), *images, folder + "images/", *archive))
-        return unread;
-    return std::move(*archive).finish();
+        archive.add(folder + "counting-rules.txt", rules->plain);
+    if (const auto unread = add_images(entries.from, state.code(), *images, folder + "images/", archive)) return unread;
+    return std::move(archive).finish();
 }
 
 boost::system::result<platform::file> make_illustrated(
@@ -369,7 +376,6 @@ int replay_share(download_format format) {
         case download_format::votes_csv:
         case download_format::jsonl: return 80;
         case download_format::report:
-        case download_format::plan:
         case download_format::minutes:
         case download_format::strategy:
         case download_format::progress:

@@ -22,15 +22,14 @@
 namespace sawt::hall {
 
 // `hand_over` is one archive with all the others, of one and the same moment, the signed checkpoint and the page that
-// checks. `plan` is the strategy with the meeting's other decisions, or the minutes if there is no strategy.
-// `comparison` has the results that the page which compares workshops needs if it lacks the library.
+// checks.
+// `comparison` has the results that the page which compares workshops needs.
 // `progress` is the progress report, and `preview` the strategy as a page. `votes` is the vote log in Excel.
 enum class download_format : std::uint8_t {
     jsonl,
     csv,
     xlsx,
     report,
-    plan,
     hand_over,
     agenda,
     comparison,

@@ -84,7 +84,7 @@ boost::system::result<std::vector<std::string>> images_in_log(
 }
 
 boost::system::error_code add_images(const log::blob_store& from, const std::string& code,
-    const std::vector<std::string>& hashes, const std::string& folder, zip_archive& to) {
+    const std::vector<std::string>& hashes, const std::string& folder, zip_output& to) {
     for (const std::string& hash : hashes) {
         const auto bytes = usable_image(from, code, hash);
         if (!bytes) return bytes.error();

@@ -2,7 +2,7 @@
 // from getting the results. Blocks.
 #pragma once
 
-#include "server/downloads/zip_archive.hpp"
+#include "server/zip/zip_output.hpp"
 #include "server/export/content/minutes.hpp"
 #include "server/log/blob_store.hpp"
 
@@ -18,7 +18,7 @@ boost::system::result<std::vector<std::string>> images_in_log(
 
 // Adds each as `folder` + HASH.jpg or HASH.png.
 boost::system::error_code add_images(const log::blob_store& from, const std::string& code,
-    const std::vector<std::string>& hashes, const std::string& folder, zip_archive& to);
+    const std::vector<std::string>& hashes, const std::string& folder, zip_output& to);
 
 // Adds the images of the presenter's slides to `told.images`.
 boost::system::error_code add_slide_images(const log::blob_store& from, exporting::minutes& told);

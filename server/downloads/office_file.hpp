@@ -1,8 +1,10 @@
 // Writes a Word or PowerPoint package into a scratch file. Blocks.
 #pragma once
 
-#include "server/downloads/zip_archive.hpp"
 #include "server/export/ooxml/package.hpp"
+#include "server/platform/file.hpp"
+
+#include <sawt/text.hpp>
 
 namespace sawt::hall {
 

@@ -14,15 +14,15 @@ bool is_report_day(const std::string& day) {
 }  // namespace
 
 bool has_plan_versions(std::string_view format) {
-    return format == "strategy" || format == "preview" || format == "plan" || format == "report" ||
-        format == "slides" || format == "strategy-slides";
+    return format == "strategy" || format == "preview" || format == "report" || format == "slides" ||
+        format == "strategy-slides";
 }
 
 std::optional<std::string> plan_choice_problem(
     const plan_choice& choice, std::string_view format, const std::string& prefix) {
     const bool has_dates = !choice.day.empty() || !choice.from.empty();
     if (choice.version != 0 && !has_plan_versions(format))
-        return prefix + "version is only for the strategy, preview, plan, report and slides";
+        return prefix + "version is only for the strategy, preview, report and slides";
     if (choice.version != 0 && choice.as_adopted) return "give either " + prefix + "version or " + prefix + "as";
     if ((choice.report != 0 || has_dates) && format != "progress")
         return prefix + "report, " + prefix + "date and " + prefix + "from are only for the progress report";

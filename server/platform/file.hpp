@@ -25,6 +25,9 @@ public:
     // /var/tmp, which is on a disk where /tmp may be memory, else in /tmp or the working folder. On Windows, in %TMP%.
     static boost::system::result<file> scratch();
 
+    // A path by which a library can open a scratch file, although it has no name. "" unless /proc gives one.
+    std::string path() const;
+
     // Takes over a file that a library writes by its name, and takes its name away.
     static boost::system::result<file> adopt(const std::string& path);
 

@@ -5,7 +5,7 @@
 #include "server/downloads/log_replay.hpp"
 #include "server/downloads/roster_store.hpp"
 #include "server/downloads/transfer_notes.hpp"
-#include "server/downloads/zip_archive.hpp"
+#include "server/zip/zip_output.hpp"
 #include "server/log/stored_images.hpp"
 #include "server/transfer/manifest.hpp"
 #include "server/transfer/key_generation.hpp"
@@ -37,7 +37,7 @@ std::string without_round_keys(const std::string& stored, const core::workshop_k
 
 class file_builder {
 public:
-    file_builder(const log::event_log& from, const workshop& state, hall::zip_archive& zip)
+    file_builder(const log::event_log& from, const workshop& state, hall::zip_output& zip)
         : from_(from), state_(state), zip_(zip) {}
 
     boost::system::error_code add_template() {
@@ -77,16 +77,18 @@ private:
     }
 
     boost::system::error_code add_log(const note_signer& signer, std::span<const closing_checkpoint> transfers) {
-        hall::deflated_text lines(hall::deflated_text::effort::fast);
+        auto lines = platform::file::scratch();
+        if (!lines) return lines.error();
         log_seal seal;
         const auto read = from_.follow(state_.code(), 1, state_.last(), [&](log::stored_entry&& one) {
-            lines.write(one.line);
-            lines.write("\n");
+            lines->write(one.line);
+            lines->write("\n");
             seal.add(one.leaf);
         });
         if (!read) return read.error();
-        lines.write(seal.lines(signer, transfers));
-        zip_.add_deflated(log_member, {&lines});
+        lines->write(seal.lines(signer, transfers));
+        if (const auto failed = lines->finish()) return failed;
+        zip_.add(log_member, *lines);
         return {};
     }
 
@@ -107,7 +109,7 @@ private:
 
     const log::event_log& from_;
     const workshop& state_;
-    hall::zip_archive& zip_;
+    hall::zip_output& zip_;
     manifest listed_;
 };
 
@@ -118,14 +120,12 @@ file_or_problem write_workshop_file(
     exporting::chronicle replayed;
     if (const auto failed = hall::replay_all(from, code, replayed)) return storage_problem(failed);
     if (!with.is_template && has_unfinished_secret_vote(replayed.state())) return file_problem{"file-secret-vote"};
-    auto zip = hall::zip_archive::make(replayed.until());
-    if (!zip) return storage_problem(zip.error());
-    zip->make_private();
-    file_builder builder(from, replayed.state(), *zip);
+    hall::zip_output zip({.modified = replayed.until(), .is_private = true, .is_large = true});
+    file_builder builder(from, replayed.state(), zip);
     if (const auto failed = with.is_template ? builder.add_template() : builder.add_workshop(signer))
         return storage_problem(failed);
     builder.add_manifest();
-    auto made = std::move(*zip).finish();
+    auto made = std::move(zip).finish();
     if (!made) return storage_problem(made.error());
     if (!with.passphrase.empty()) return encrypt_file(*made, with.passphrase);
     return std::move(*made);

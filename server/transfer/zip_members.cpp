@@ -1,6 +1,6 @@
 #include "server/transfer/zip_members.hpp"
 
-#include "server/downloads/zip_input.hpp"
+#include "server/zip/zip_input.hpp"
 
 namespace sawt::transfer {
 

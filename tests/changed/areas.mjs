@@ -36,7 +36,7 @@ export const AREAS = [
   [under('server', 'record core room disclosure hall api platform'), '*', '*'],
   [under('server', 'auth workspaces'), 'core hall privacy transfer workspaces', 'start connections'],
   [
-    under('server', 'export downloads'),
+    under('server', 'export downloads zip'),
     'documents downloads images plan privacy releases unit',
     'exports verification',
   ],

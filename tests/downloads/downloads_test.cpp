@@ -1,13 +1,14 @@
 #include "server/downloads/progress.hpp"
-#include "server/downloads/workbook_file.hpp"
-#include "server/downloads/zip_archive.hpp"
-#include "server/downloads/zip_reader.hpp"
+#include "server/zip/zip_output.hpp"
+#include "server/zip/zip_reader.hpp"
 #include "server/export/plain_text/csv.hpp"
 #include "tests/catch.hpp"
 #include "tests/core/running.hpp"
 #include "server/export/docx/document.hpp"
 #include "server/export/html/strategy_html.hpp"
-#include "server/export/ooxml/vote_log_workbook.hpp"
+#include "server/export/xlsx/table_workbook.hpp"
+#include "server/export/xlsx/vote_log_workbook.hpp"
+#include "server/export/xlsx/workbook.hpp"
 #include "server/export/plain_text/read_me.hpp"
 #include "server/export/plain_text/recount_notices.hpp"
 #include "server/export/pptx/presentation.hpp"
@@ -50,6 +51,10 @@ std::vector<std::string> texts_between(const std::string& xml, const std::string
 
 using texts = std::vector<std::string>;
 
+std::string value_in(const std::string& sheet, const std::string& cell) {
+    return texts_between(texts_between(sheet, "<c r=\"" + cell + "\"", "</c>").at(0), "<v>", "<").at(0);
+}
+
 // A closed vote with five ballots, in entries 3 to 7.
 struct voted_workshop {
     tests::running workshop;
@@ -62,20 +67,20 @@ struct voted_workshop {
         for (const std::string& line : workshop.lines) REQUIRE(folded.add(line, leaf_hash(line)));
     }
 
-    std::string workbook(std::uint32_t rows_max = hall::workbook_file::excel_rows_max) const {
+    std::string workbook(std::uint32_t rows_max = hall::workbook::excel_rows_max) const {
         const exporting::minutes told = exporting::minutes_of(folded);
         const exporting::log_table table(folded, told);
         const exporting::time_zone kathmandu = [](utc_seconds) { return 5 * 3600 + 45 * 60; };
-        hall::workbook_file book(told, table, kathmandu, rows_max);
+        hall::workbook book(told, table, "en", kathmandu, rows_max);
         for (const std::string& line : workshop.lines) book.add(table.read(line));
-        return bytes_of(book.make("en"));
+        return bytes_of(std::move(book).finish());
     }
 };
 
 }  // namespace
 
-TEST_CASE("a ZIP archive reads back whole, with and without ZIP64, from a file and from a pipe") {
-    const std::uint32_t zip64_from = GENERATE(0U, 100U, 0xFFFFFFFFU);
+TEST_CASE("a ZIP archive reads back whole, from a file and from a pipe") {
+    const bool is_large = GENERATE(true, false);
     const bool is_seekable = GENERATE(true, false);
     std::string long_text;
     for (unsigned i = 0; long_text.size() < 300'000; ++i) long_text += std::to_string(i * 2'654'435'761U);
@@ -83,23 +88,21 @@ TEST_CASE("a ZIP archive reads back whole, with and without ZIP64, from a file a
     REQUIRE(file.has_value());
     file->write(long_text);
     REQUIRE(!file->finish());
-    using enum hall::deflated_text::effort;
-    hall::deflated_text first(normal), empty(fast), repeated(fast);
-    first.write("first");
-    repeated.write(long_text);
 
-    auto archive = hall::zip_archive::make(1795507200, zip64_from);
-    REQUIRE(archive.has_value());
-    archive->add("folder/empty", "");
-    archive->add("folder/file", *file);
-    archive->add_stored("folder/stored", *file);
-    archive->add_deflated("folder/joined", {&first, &repeated, &empty, &repeated});
-    const std::string zip = bytes_of(std::move(*archive).finish());
+    hall::zip_output inner({});
+    inner.add("inner", long_text);
+    const std::string nested = bytes_of(std::move(inner).finish());
+
+    hall::zip_output archive({.modified = 1795507200, .is_large = is_large});
+    archive.add("folder/empty", "");
+    archive.add("folder/nested", nested);
+    archive.add("folder/file", *file);
+    const std::string zip = bytes_of(std::move(archive).finish());
 
     CHECK(member_of(zip, "empty", is_seekable).empty());
+    CHECK((member_of(zip, "nested", is_seekable) == nested));
     CHECK((member_of(zip, "file", is_seekable) == long_text));
-    CHECK((member_of(zip, "stored", is_seekable) == long_text));
-    CHECK((member_of(zip, "joined", is_seekable) == "first" + long_text + long_text));
+    CHECK(zip.substr(zip.size() - 22).starts_with("PK\5\6"));  // the end record, without padding after it
 }
 
 TEST_CASE("every document prints a notice of a kind that it does not know, and only the annexes have history") {
@@ -130,7 +133,7 @@ TEST_CASE("every document prints a notice of a kind that it does not know, and o
         return text_of(exporting::word_document(in, exporting::strategy_of(in, told, kind)));
     };
     const exporting::log_table table(voted.folded, told);
-    hall::workbook_file book(told, table, utc);
+    hall::workbook book(told, table, "en", utc);
     std::string csv, recount;
     for (const std::string& line : voted.workshop.lines) csv += exporting::csv_line(table, line);
     for (const std::string& line : exporting::plain_text::recount_notices(notices, "en")) recount += line;
@@ -147,11 +150,10 @@ TEST_CASE("every document prints a notice of a kind that it does not know, and o
     check("short strategy", word_file(document_kind::strategy), false);
     told.strategy.plan.added.has_content = true;
     check("strategy", word_file(document_kind::strategy), true);
-    check("combined", word_file(document_kind::combined), true);
     check("slides", text_of(exporting::results_presentation(in, told)), false);
     check("plan page", exporting::strategy_html(exporting::public_strategy(in, told.strategy, {})), false);
     check("read-me", exporting::read_me(told, utc, false), false);
-    check("workbook", member_of(bytes_of(book.make("en")), "sharedStrings.xml"), true);
+    check("workbook", member_of(bytes_of(std::move(book).finish()), "sharedStrings.xml"), true);
     check("CSV", csv, true);
     check("recount", recount, true);
 }
@@ -160,19 +162,31 @@ TEST_CASE("a long vote log continues on further sheets, and the last has the tot
     const voted_workshop voted;
     const exporting::minutes told = exporting::minutes_of(voted.folded);
     const exporting::voice in("en", told.plan.languages, false);
-    std::map<std::string, std::string> parts;
-    std::string part;
-    const auto write = [&](std::string_view piece) { part += piece; };
-    const auto end_part = [&](const std::string& name) { parts[name] = std::exchange(part, {}); };
-    exporting::write_vote_log_workbook(in, {in, voted.folded, told}, {write, end_part}, 3);
+    const std::string book = bytes_of(hall::vote_log_excel_file(in, voted.folded, told, 3));
     const auto figures = [&](const char* name) {
-        texts found = texts_between(parts.at(name), "<v>", "</v>");
+        texts found = texts_between(member_of(book, name), "<v>", "</v>");
         std::erase(found, "0");
         return found;
     };
-    CHECK(texts_between(parts.at("xl/workbook.xml"), "<sheet name=\"", " ") == texts{"1", "1-2"});
-    CHECK(figures("xl/worksheets/sheet1.xml") == texts{"1", "3", "2", "3", "3", "3"});
-    CHECK(figures("xl/worksheets/sheet2.xml") == texts{"4", "3", "5", "3", "15"});
+    CHECK(texts_between(member_of(book, "workbook.xml"), "<sheet name=\"", " ") == texts{"1", "1-2"});
+    CHECK(figures("sheet1.xml") == texts{"1", "3", "2", "3", "3", "3"});
+    CHECK(figures("sheet2.xml") == texts{"4", "3", "5", "3", "15"});
+}
+
+TEST_CASE("text stays text on every sheet of a workbook with more sheets than temporary files") {
+    constexpr int sheets = 205;
+    hall::table_workbook book(exporting::voice("en", {"en"}, false), "Title", 1795507200);
+    for (int i = 1; i <= sheets; ++i) {
+        book.begin_sheet(std::to_string(i) + " ???", {20, 20, 20}, 1);
+        for (const char* text : {"=1+1", "_x0041_", "a\x01<b>&"}) book.add_text(text, hall::cell_style::text);
+        book.end_row();
+    }
+    const std::string file = bytes_of(book.finish());
+    const texts expected{"=1+1", "_x005F_x0041_", "a&lt;b&gt;&amp;"};
+    CHECK(texts_between(member_of(file, "sheet1.xml"), "<t>", "</t>") == expected);
+    CHECK(texts_between(member_of(file, "sharedStrings.xml"), "<t>", "</t>") == expected);
+    CHECK(texts_between(member_of(file, "sheet205.xml"), " t=\"", "\"") == texts(3, "s"));
+    CHECK(member_of(file, "workbook.xml").find(">'205 …'!$1:$1<") != std::string::npos);
 }
 
 TEST_CASE("the CSV columns and the sheets keep the order of release 0.2.0, so new ones can only be appended") {
@@ -193,15 +207,14 @@ TEST_CASE("ballots that do not fit on one sheet continue on the next, each with 
     CHECK(texts_between(second, "<row r=\"", "\"") == texts{"1", "2", "3"});
     CHECK(texts_between(second, "customWidth=\"", "\"") == texts(4, "1"));
     CHECK(texts_between(second, " ref=\"", "\"") == texts{"A1:T3", "A1:T3"});
-    CHECK(texts_between(first, R"(<c r="A4" s="1"><v>)", "<") == texts{"5"});
-    CHECK(texts_between(second, R"(<c r="A2" s="1"><v>)", "<") == texts{"6"});
+    CHECK(value_in(first, "A4") == "5");
+    CHECK(value_in(second, "A2") == "6");
 }
 
 TEST_CASE("a workbook names its time zone, has chart values, and has no trace of when it was exported") {
     const std::string book = voted_workshop().workbook();
     CHECK(texts_between(member_of(book, "styles.xml"), "formatCode=\"@", "\"") == texts{"&quot; (UTC+5:45)&quot;"});
-    const texts times = texts_between(member_of(book, "sheet6.xml"), R"(<c r="B2" s="2"><v>)", "<");
-    CHECK(times == texts{"46350.57291666667"});  // 24 November 2026, 13:45
+    CHECK(value_in(member_of(book, "sheet6.xml"), "B2") == "46350.57291666667");  // 24 November 2026, 13:45
     CHECK(member_of(book, "chart1.xml").find("<c:v>15</c:v>") != std::string::npos);
     CHECK(texts_between(member_of(book, "chart1.xml"), "<c:min val=\"", "\"") == texts{"0"});
     CHECK(texts_between(member_of(book, "core.xml"), "W3CDTF\">", "<") == texts(2, "2026-11-24T08:00:00Z"));

@@ -1,5 +1,5 @@
 // The reader of workshop files. Whatever it accepts can be imported, and a whole workshop is then stored as it was.
-#include "server/downloads/zip_archive.hpp"
+#include "server/zip/zip_output.hpp"
 #include "server/transfer/importer.hpp"
 #include "server/transfer/manifest.hpp"
 
@@ -22,7 +22,7 @@ sawt::platform::file archive_of(const std::string& input) {
     }
     std::vector<std::string> parts;
     boost::split(parts, input, [](char letter) { return letter == '\0'; });
-    auto zip = sawt::hall::zip_archive::make(0).value();
+    sawt::hall::zip_output zip({});
     manifest listed;
     for (const std::string& part : parts)
         for (const char* name : {log_member, agenda_member, secrets_member, roster_member, transfers_member}) {

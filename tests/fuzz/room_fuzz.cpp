@@ -506,7 +506,7 @@ private:
             must(!exporting::report_of(told, {language, {}, here}).html.empty(), "no report");
             const exporting::voice in(language, {}, false, here);
             for (const auto kind :
-                {exporting::content::document_kind::minutes, exporting::content::document_kind::combined})
+                {exporting::content::document_kind::minutes, exporting::content::document_kind::strategy})
                 must(!exporting::word_document(in, exporting::strategy_of(in, told, kind)).parts.empty(), "no plan");
             must(!exporting::results_presentation(in, told).parts.empty(), "no slides");
         }

@@ -47,6 +47,7 @@ const LAYERS = [
     'server/platform/windows',
   ],
   ['server/assets'],
+  ['server/zip'],
   ['server/export/xlsx'],
   ['server/log'],
   ['server/downloads'],

@@ -4,7 +4,6 @@
 // prettier-ignore
 export const AUDIENCES = {
   "report.html": "publishing",
-  "plan.docx": "organisers",
   "strategy.docx": "organisers",
   "strategy.html": "organisers",
   "minutes.docx": "organisers",

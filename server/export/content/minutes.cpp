@@ -306,17 +306,12 @@ minutes minutes_of(const chronicle& of, utc_seconds now, disclosure::audience re
     told.history = history_without_hidden_text(of);
     told.hidden_texts = count_hidden_texts(state);
     told.ends_early = of.ends_early();
-    std::size_t number = 0;
     for (const auto& it : state.items()) {
         told.items.push_back(it->plan);
         if (it->rounds.empty()) continue;
-        ++number;
         told.reasons[it->plan.id] = reasons_about(state, it->plan.id, false);
         told.has_weights = told.has_weights || !it->plan.weighting.weights.empty();
-        for (const vote_round& round : it->rounds) {
-            told.decisions.push_back(decision_of(of, *it, round, reader));
-            told.decisions.back().number = number;
-        }
+        for (const vote_round& round : it->rounds) told.decisions.push_back(decision_of(of, *it, round, reader));
     }
     demote_unused_priorities(told);
     number_listed_votes(state, told);

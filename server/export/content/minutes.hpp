@@ -56,8 +56,7 @@ struct public_question {
 
 // One round of one vote.
 struct decision {
-    item plan;               // in the wording that the round's voters saw
-    std::size_t number = 0;  // of the vote on the agenda, from 1
+    item plan;  // in the wording that the round's voters saw
     round_number round = 1;
     round_number rounds = 1;  // of the vote
     bool stands = false;      // its verdict is that of the vote (item_state::standing)
@@ -89,7 +88,7 @@ struct decision {
     bool is_in_survey = false;
     bool is_replaced = false;  // it is annulled, and another vote took its place
 
-    // The number that documents print. Unlike `number`, a replaced vote shares it with its replacement.
+    // The vote's number in every file, from 1. A replaced vote shares it with its replacement.
     std::size_t listed_number = 0;
     bool needs_round_number = false;  // another round of the vote counts
     std::vector<notice> history_line;

@@ -168,7 +168,7 @@ void add_closing_slides(
 
 void add_round_slides(const voice& in, const minutes& told, const std::vector<history_line>& history, const item& vote,
     std::vector<outline_slide>& to) {
-    const bool is_strategy = default_document(told) != document_kind::minutes;
+    const bool is_strategy = has_strategy(told);
     for (const decision& round : told.decisions)
         if (round.plan.id == vote.id && has_slide(told, round))
             add_vote_slides(in, round, related_results(in, told, history, round), is_strategy, to);
@@ -203,7 +203,7 @@ slide_outline slide_outline_of(const voice& in, const minutes& told) {
     slide_outline outline{slide_cover(in, told)};
     outline.cover.people = attendance_line(in, told.strategy, told.strategy.attendance);
     const strategy_plan plan = plan_in_language(in, told.strategy);
-    const bool is_strategy = default_document(told) != document_kind::minutes;
+    const bool is_strategy = has_strategy(told);
     std::vector<outline_slide>& slides = outline.slides;
     if (is_strategy) slides.emplace_back(summary_slide{summary_points(in, plan)});
 

@@ -129,7 +129,7 @@ void vote_log::each_round(const std::function<void(const vote_log_round&)>& visi
     for (const decision& one : told_.decisions) {
         if (one.status == item_status::waiting || is_by_tables(one.plan) || asks_for_reasons(one.plan)) continue;
         listed.push_back(&one);
-        names.push_back({vote_log_title(in_, one), one.number});
+        names.push_back({vote_log_title(in_, one), one.listed_number});
     }
     const std::vector<std::string> titles = distinct_names(in_, std::move(names));
     const auto main = std::ranges::min_element(

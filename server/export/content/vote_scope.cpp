@@ -12,22 +12,22 @@ namespace {
 using enum coverage;
 
 // By role, then by document.
-constexpr std::array<std::array<coverage, 4>, 14> coverage_by_role{{
-    // minutes, strategy, combined, strategy slides
-    {section, listed, listed, section},    // poll
-    {section, omitted, omitted, omitted},  // aside
-    {section, listed, listed, omitted},    // swot: the situation analysis has its ideas
-    {section, listed, listed, section},    // volunteers: the projects name them
-    {section, omitted, section, section},  // motion
-    {section, section, section, section},  // decision
-    {section, omitted, section, section},  // election
-    {section, section, section, section},  // priorities
-    {section, listed, listed, section},    // projects: the plan shows what it selected
-    {section, section, section, section},  // funding
-    {section, listed, listed, section},    // reasons: the objectives quote them
-    {section, section, section, section},  // vision
-    {omitted, omitted, omitted, omitted},  // profile: the chapter on participants has its totals
-    {section, listed, listed, section},    // evaluation: that chapter has its chart
+constexpr std::array<std::array<coverage, 3>, 14> coverage_by_role{{
+    // minutes, strategy, strategy slides
+    {section, listed, section},   // poll
+    {section, omitted, omitted},  // aside
+    {section, listed, omitted},   // swot: the situation analysis has its ideas
+    {section, listed, section},   // volunteers: the projects name them
+    {section, omitted, section},  // motion
+    {section, section, section},  // decision
+    {section, omitted, section},  // election
+    {section, section, section},  // priorities
+    {section, listed, section},   // projects: the plan shows what it selected
+    {section, section, section},  // funding
+    {section, listed, section},   // reasons: the objectives quote them
+    {section, section, section},  // vision
+    {omitted, omitted, omitted},  // profile: the chapter on participants has its totals
+    {section, listed, section},   // evaluation: that chapter has its chart
 }};
 
 // The plan does not show what a vote on projects selected if a budget has overruled it, or if it has no projects.
@@ -40,9 +40,7 @@ bool is_selection_missing_from_plan(const minutes& told) {
 
 }  // namespace
 
-document_kind default_document(const minutes& told) {
-    return told.strategy.plan.objectives.empty() ? document_kind::minutes : document_kind::combined;
-}
+bool has_strategy(const minutes& told) { return !told.strategy.plan.objectives.empty(); }
 
 coverage coverage_of(const minutes& told, const decision& vote, document_kind document) {
     if (is_by_tables(vote.plan)) return omitted;
@@ -58,13 +56,12 @@ bool has_slide(const minutes& told, const decision& vote) {
     const bool is_provisional = vote.status == item_status::open && !is_by_tables(vote.plan) && vote.has_result();
     if (!has_final_result(vote) && !is_provisional) return false;
     if (is_provisional && vote.role == item_role::swot) return true;  // the analysis has only closed votes
-    if (default_document(told) == document_kind::minutes)
-        return vote.role != item_role::swot && vote.role != item_role::profile;
+    if (!has_strategy(told)) return vote.role != item_role::swot && vote.role != item_role::profile;
     return coverage_of(told, vote, document_kind::strategy_slides) == section;
 }
 
 bool has_decisions(const minutes& told) {
-    return !told.strategy.plan.objectives.empty() || std::ranges::any_of(told.decisions, [](const decision& one) {
+    return has_strategy(told) || std::ranges::any_of(told.decisions, [](const decision& one) {
         return decides(one.plan) && one.status != item_status::waiting;
     });
 }

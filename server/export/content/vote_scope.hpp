@@ -7,12 +7,7 @@
 
 namespace sawt::exporting::content {
 
-enum class document_kind : std::uint8_t {
-    minutes,
-    strategy,
-    combined,  // the strategy with the meeting's motions and elections
-    strategy_slides
-};
+enum class document_kind : std::uint8_t { minutes, strategy, strategy_slides };
 
 enum class coverage : std::uint8_t {
     omitted,
@@ -20,8 +15,8 @@ enum class coverage : std::uint8_t {
     section  // and its chart
 };
 
-// What the format `plan` gives: the combined document once there are objectives, else the minutes.
-document_kind default_document(const minutes& told);
+// Whether the plan has objectives.
+bool has_strategy(const minutes& told);
 
 coverage coverage_of(const minutes& told, const decision& vote, document_kind document);
 

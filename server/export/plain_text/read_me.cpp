@@ -3,6 +3,7 @@
 #include "server/export/html.hpp"
 #include "server/export/content/sheet_text.hpp"
 #include "server/export/content/notice_text.hpp"
+#include "server/export/content/vote_scope.hpp"
 #include "server/export/words.hpp"
 
 #include <string_view>
@@ -45,9 +46,9 @@ std::string read_me(const minutes& of, const time_zone& zone, bool proven, bool 
         file("vote-log-" + language + ".xlsx", vote_log_is);
         file("report-" + language + ".html", report_is);
         file("sheets-" + language + ".xlsx", sheets_are);
-        file("plan-" + language + ".docx", of.strategy.plan.objectives.empty() ? words::minutes_is : words::plan_is);
-        if (!of.strategy.plan.objectives.empty()) file("minutes-" + language + ".docx", words::minutes_is);
-        if (!of.strategy.plan.objectives.empty()) file("strategy-" + language + ".pptx", words::strategy_slides_are);
+        if (content::has_strategy(of)) file("strategy-" + language + ".docx", words::plan_is);
+        file("minutes-" + language + ".docx", words::minutes_is);
+        if (content::has_strategy(of)) file("strategy-" + language + ".pptx", words::strategy_slides_are);
         file("slides-" + language + ".pptx", words::slides_are);
         file("plan-" + language + ".html", plan_page_is);
         file("log.csv", csv_is);

@@ -1,4 +1,4 @@
-# The Excel export. A layer of its own, because libxlsxwriter writes files.
+# The Excel files. A layer of its own, because libxlsxwriter writes files.
 pkg_check_modules(XLSXWRITER REQUIRED IMPORTED_TARGET xlsxwriter)
 sawt_layer(xlsx)
-target_link_libraries(sawt_xlsx PUBLIC sawt_export sawt_platform PRIVATE PkgConfig::XLSXWRITER)
+target_link_libraries(sawt_xlsx PUBLIC sawt_export sawt_platform PRIVATE sawt_zip PkgConfig::XLSXWRITER)

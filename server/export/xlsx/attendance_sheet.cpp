@@ -1,12 +1,11 @@
 #include "server/export/xlsx/attendance_sheet.hpp"
 
 #include "server/export/words.hpp"
-#include "server/export/xlsx/workbook.hpp"
-
-#include <xlsxwriter.h>
+#include "server/export/xlsx/cell_text.hpp"
+#include "server/export/xlsx/excel_file.hpp"
 
 #include <array>
-#include <filesystem>
+#include <ctime>
 #include <map>
 
 namespace sawt::hall {
@@ -45,8 +44,8 @@ std::string page_header(const std::string& title) {
     return header;
 }
 
-lxw_worksheet* add_attendance_page(lxw_workbook* book, const exporting::voice& in, const std::string& title) {
-    lxw_worksheet* on = workbook_add_worksheet(book, std::string(in(exporting::words::attendance_title)).c_str());
+lxw_worksheet* add_attendance_page(excel_file& file, const exporting::voice& in, const std::string& title) {
+    lxw_worksheet* on = file.add_sheet(std::string(in(exporting::words::attendance_title)));
     if (in.is_right_to_left()) worksheet_right_to_left(on);
     worksheet_set_landscape(on);
     worksheet_set_paper(on, 9);  // A4
@@ -55,7 +54,7 @@ lxw_worksheet* add_attendance_page(lxw_workbook* book, const exporting::voice& i
     worksheet_repeat_rows(on, 0, 0);
     worksheet_set_header(on, page_header(title).c_str());
     worksheet_set_footer(on, "&C&P / &N");
-    lxw_format* head = attendance_format(book, in);
+    lxw_format* head = attendance_format(file.book(), in);
     format_set_bold(head);
     lxw_col_t column = 0;
     for (const attendance_column& one : attendance_columns) {
@@ -98,22 +97,10 @@ std::vector<attendance_line> attendance_lines(const exporting::voice& in, const 
 
 boost::system::result<platform::file> make_attendance_sheet(const exporting::voice& in, const std::string& title,
     const std::vector<attendance_line>& cards, const std::vector<exporting::roster_row>& listed) {
-    const auto failure = make_error_code(boost::system::errc::io_error);
-    std::string folder = platform::make_scratch_folder();
-    if (folder.empty()) return failure;
-    const std::string path = folder + "/attendance.xlsx";
-    lxw_workbook_options options{};
-    options.tmpdir = folder.data();
-    lxw_workbook* book = workbook_new_opt(path.c_str(), &options);
-    if (book != nullptr) {
-        lxw_worksheet* on = add_attendance_page(book, in, title);
-        write_attendance(on, attendance_format(book, in), cards, listed);
-    }
-    const bool is_written = book != nullptr && workbook_close(book) == LXW_NO_ERROR;
-    auto made = is_written ? platform::file::adopt(path) : failure;
-    std::error_code ignored;
-    std::filesystem::remove_all(folder, ignored);
-    return made;
+    excel_file file(title, std::time(nullptr));
+    lxw_worksheet* on = add_attendance_page(file, in, title);
+    write_attendance(on, attendance_format(file.book(), in), cards, listed);
+    return file.finish();
 }
 
 }  // namespace sawt::hall

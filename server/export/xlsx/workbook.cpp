@@ -1,14 +1,11 @@
 #include "server/export/xlsx/workbook.hpp"
 
-#include "server/export/html.hpp"
 #include "server/export/words.hpp"
-#include "server/export/xlsx/ballot_rows.hpp"
 #include "server/export/xlsx/workbook_inside.hpp"
 #include "server/export/content/strategy.hpp"
 
-#include <algorithm>
-#include <filesystem>
-#include <utility>
+#include <array>
+#include <cstdlib>
 
 namespace sawt::hall {
 
@@ -16,39 +13,14 @@ namespace {
 
 using namespace exporting;
 
-constexpr std::size_t text_bytes_max = 8000;  // of one cell; the format allows 32,767 characters
 constexpr lxw_color_t colour_of_act = 0x0B5D66, colour_of_heads = 0x55606B, colour_of_lines = 0xD8D2C6;
 
+// One offset serves the whole workbook, so that a heading can name it: the one in force when voting began.
+std::int64_t workbook_offset(const minutes& told, const time_zone& zone) {
+    return zone ? zone(told.strategy.held > 0 ? told.strategy.held : told.until) : 0;
+}
+
 }  // namespace
-
-std::string title_text(std::string_view text) {
-    std::size_t size = std::min(text.size(), text_bytes_max);
-    while (size > 0 && size < text.size() && (static_cast<unsigned char>(text[size]) & 0xC0) == 0x80)
-        --size;  // between two characters
-    return exporting::fit_for_xml(exporting::without_overrides(std::string(text.substr(0, size))));
-}
-
-std::string cell_text(std::string_view text) { return with_workbook_escapes(title_text(text)); }
-
-bool workbook::inside::open() {
-    folder = platform::make_scratch_folder();
-    if (folder.empty()) return false;
-    path = folder + "/workshop.xlsx";
-    lxw_workbook_options options{};
-    options.tmpdir = folder.data();
-    book = workbook_new_opt(path.c_str(), &options);
-    if (book == nullptr) return false;
-    add_formats();
-    lxw_doc_properties about{};
-    std::string name = title_text(in.text(told.plan.title));
-    about.title = name.data();                                                  // copied
-    about.created = static_cast<time_t>(std::max<utc_seconds>(told.until, 1));  // 0 would mean the time of export
-    workbook_set_properties(book, &about);
-    // The library numbers formats in the order in which it is first asked for them.
-    return lxw_format_get_xf_index(number) == ballot_rows::number_style &&
-        lxw_format_get_xf_index(date) == ballot_rows::date_style &&
-        lxw_format_get_xf_index(plain) == ballot_rows::text_style;
-}
 
 void workbook::inside::add_formats() {
     head = format(true, true);
@@ -79,7 +51,7 @@ void workbook::inside::add_formats() {
 }
 
 lxw_format* workbook::inside::format(bool bold, bool wrap, const char* numbers) {
-    lxw_format* made = workbook_add_format(book);
+    lxw_format* made = workbook_add_format(file.book());
     if (bold) format_set_bold(made);
     if (wrap) format_set_text_wrap(made);
     if (numbers != nullptr) format_set_num_format(made, numbers);
@@ -88,9 +60,7 @@ lxw_format* workbook::inside::format(bool bold, bool wrap, const char* numbers) 
     return made;
 }
 
-lxw_worksheet* workbook::inside::sheet(const std::string& name) {
-    lxw_worksheet* made = workbook_add_worksheet(book, name.c_str());
-    ++sheets;
+lxw_worksheet* workbook::inside::with_page_setup(lxw_worksheet* made) const {
     if (in.is_right_to_left()) worksheet_right_to_left(made);
     worksheet_set_landscape(made);
     worksheet_set_paper(made, 9);  // A4
@@ -107,10 +77,11 @@ void workbook::inside::heads(lxw_worksheet* on, lxw_row_t row, const std::vector
 }
 
 // The columns of the CSV, in its order and in the reader's words.
-void workbook::inside::write_ballot_sheet(std::size_t index, std::uint32_t last_row) {
+void workbook::inside::begin_ballot_sheet() {
     std::string name(in(words::ballots));
-    if (index > 0) name += " " + std::to_string(index + 1);
-    lxw_worksheet* ballots = sheet(name);
+    if (++ballot_sheets > 1) name += " " + std::to_string(ballot_sheets);
+    ballots = with_page_setup(file.add_streamed_sheet(name));
+    ballot_row = 0;
     worksheet_freeze_panes(ballots, 1, 0);
     worksheet_set_column(ballots, 0, 0, 9, nullptr);
     worksheet_set_column(ballots, 1, 1, 17, nullptr);
@@ -125,31 +96,52 @@ void workbook::inside::write_ballot_sheet(std::size_t index, std::uint32_t last_
     for (std::string& each : table.option_columns()) names.push_back(std::move(each));
     heads(ballots, 0, names);
     text(ballots, 0, 1, names[1], time_head);
-    worksheet_autofilter(ballots, 0, 0, last_row - 1, static_cast<lxw_col_t>(names.size() - 1));
+    last_ballot_column = static_cast<lxw_col_t>(names.size() - 1);
 }
 
-workbook::workbook(const exporting::minutes& told, const exporting::log_table& table, std::string_view language,
-    std::int64_t utc_offset)
-    : inside_(std::make_unique<inside>(told, table, language, utc_offset)) {}
+void workbook::inside::end_ballot_sheet() { worksheet_autofilter(ballots, 0, 0, ballot_row, last_ballot_column); }
 
-workbook::~workbook() {
-    if (inside_->book != nullptr) workbook_close(inside_->book);
-    std::error_code ignored;
-    if (!inside_->folder.empty()) std::filesystem::remove_all(inside_->folder, ignored);
+void workbook::inside::write_ballot(const log_row& row) {
+    ++ballot_row;
+    lxw_col_t column = 0;
+    value(ballots, ballot_row, column++, std::uint64_t{row.entry});
+    moment(ballots, ballot_row, column++, row.at);
+    for (const std::string* each : {&row.event, &row.item, &row.title}) text(ballots, ballot_row, column++, *each);
+    value(ballots, ballot_row, column++, std::uint64_t{row.round});
+    for (const std::string* each : row.after_round()) text(ballots, ballot_row, column++, *each);
+    const std::vector<std::size_t>& options_by_axis = table.options_by_axis();
+    for (std::size_t axis = 0; axis < options_by_axis.size(); ++axis)
+        for (std::size_t option = 0; option < options_by_axis[axis]; ++option, ++column)
+            if (const std::string digits(row.number(axis, option)); !digits.empty())
+                worksheet_write_number(ballots, ballot_row, column, std::strtod(digits.c_str(), nullptr), number);
 }
 
-boost::system::result<workbook_frame> workbook::finish(std::span<const std::uint32_t> last_rows) && {
-    if (!inside_->open()) return make_error_code(boost::system::errc::io_error);
+workbook::workbook(const minutes& told, const log_table& table, std::string_view language, const time_zone& zone,
+    std::uint32_t rows_max)
+    : inside_(std::make_unique<inside>(told, table, language, workbook_offset(told, zone))), rows_max_(rows_max) {
+    inside_->add_formats();
     inside_->write_decisions();
     inside_->write_results();
     inside_->write_plan();
     inside_->write_turnout();
     inside_->write_agenda();
-    std::vector<std::string> ballot_parts;
-    for (const std::uint32_t last_row : last_rows) {
-        inside_->write_ballot_sheet(ballot_parts.size(), last_row);
-        ballot_parts.push_back("xl/worksheets/sheet" + std::to_string(inside_->sheets) + ".xml");
+    inside_->begin_ballot_sheet();
+}
+
+workbook::~workbook() = default;
+
+void workbook::add(const log_row& row) {
+    for (const log_row& paper : row.papers) add(paper);
+    if (!row.is_cast()) return;
+    if (inside_->ballot_row + 1 == rows_max_) {
+        inside_->end_ballot_sheet();
+        inside_->begin_ballot_sheet();
     }
+    inside_->write_ballot(row);
+}
+
+boost::system::result<platform::file> workbook::finish() && {
+    inside_->end_ballot_sheet();
     inside_->write_questions();
     inside_->write_timeline();
     inside_->write_chart_data();
@@ -158,11 +150,7 @@ boost::system::result<workbook_frame> workbook::finish(std::span<const std::uint
     inside_->write_funding(plan);
     inside_->write_readings(plan);
     inside_->write_revisions(plan);
-    const lxw_error failed = workbook_close(std::exchange(inside_->book, nullptr));
-    if (failed != LXW_NO_ERROR) return make_error_code(boost::system::errc::io_error);
-    auto file = platform::file::adopt(inside_->path);
-    if (!file) return file.error();
-    return workbook_frame{*std::move(file), std::move(ballot_parts)};
+    return inside_->file.finish();
 }
 
 }  // namespace sawt::hall

@@ -1,6 +1,5 @@
-// The workshop as a spreadsheet: decisions, results with native charts, turnout by group, the agenda, and the headings
-// of the ballot sheets. Their rows (ballot_rows.hpp) are added afterwards, so that a log of any length fits in memory.
-// Wraps libxlsxwriter, which writes files. Blocks.
+// The workshop as a spreadsheet: decisions, results with native charts, turnout by group, the agenda and the ballots.
+// Ballots go to a temporary file row by row, so that a log of any length fits in memory. Blocks; one owner.
 #pragma once
 
 #include "server/export/content/log_table.hpp"
@@ -11,37 +10,29 @@
 #include <boost/system/result.hpp>
 
 #include <memory>
-#include <span>
 #include <string_view>
 
 namespace sawt::hall {
 
-// Characters that XML cannot hold are left out, and what is too long for a cell is cut.
-std::string cell_text(std::string_view text);
-
-// The same for the title of a document or chart, where _x0041_ is not an escape.
-std::string title_text(std::string_view text);
-
-// An Excel file without its ballot rows.
-struct workbook_frame {
-    platform::file file;
-    std::vector<std::string> ballot_parts;  // the names of the ballot sheets within the ZIP file
-};
-
 class workbook {
 public:
+    static constexpr std::uint32_t excel_rows_max = 1'048'576;
+
     // `told` and `table` must outlive the workbook. In the workshop's first language where it does not have
-    // `language`. Times are `utc_offset` seconds ahead of UTC.
+    // `language`. A sheet of ballots has at most `rows_max` rows, with its headings.
     workbook(const exporting::minutes& told, const exporting::log_table& table, std::string_view language,
-        std::int64_t utc_offset);
+        const exporting::time_zone& zone, std::uint32_t rows_max = excel_rows_max);
     ~workbook();
 
-    // Adds one ballot sheet for each of `last_rows`, the number of the last row that it will have.
-    boost::system::result<workbook_frame> finish(std::span<const std::uint32_t> last_rows) &&;
+    // Takes the rows of the log in order, and keeps those that are ballots.
+    void add(const exporting::log_row& row);
+
+    boost::system::result<platform::file> finish() &&;
 
 private:
     struct inside;
     std::unique_ptr<inside> inside_;
+    std::uint32_t rows_max_;
 };
 
 }  // namespace sawt::hall

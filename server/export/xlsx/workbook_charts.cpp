@@ -149,7 +149,7 @@ lxw_row_t workbook::inside::add_chart(
     const std::string data_sheet(in(exporting::words::sheet_chart_data));
     const bool is_plane = chart.is == result_chart::shape::scatter;
     const auto bars = chart.is == result_chart::shape::stacked ? LXW_CHART_BAR_STACKED : LXW_CHART_BAR;
-    lxw_chart* made = workbook_add_chart(book, is_plane ? LXW_CHART_SCATTER : bars);
+    lxw_chart* made = workbook_add_chart(file.book(), is_plane ? LXW_CHART_SCATTER : bars);
     (is_plane ? draw_plane : draw_bars)(made, chart, {data_sheet.c_str(), top}, in.is_right_to_left());
     const std::string omitted = exporting::omitted_responses_text(in, one, rows_max);
     chart_title_set_name(made, literal_text(omitted.empty() ? chart.title : chart.title + "\n" + omitted).c_str());

@@ -1,13 +1,12 @@
 // What the files of the workbook share: the book being written, its formats, and how a cell is filled. workbook.cpp
-// makes the book and its ballot sheets, workbook_sheets.cpp what was decided. The other headers know nothing of
-// libxlsxwriter.
+// makes the book and its ballot sheets, workbook_sheets.cpp what was decided.
 #pragma once
 
 #include "server/export/html/report.hpp"
 #include "server/export/content/result_chart.hpp"
+#include "server/export/xlsx/cell_text.hpp"
+#include "server/export/xlsx/excel_file.hpp"
 #include "server/export/xlsx/workbook.hpp"
-
-#include <xlsxwriter.h>
 
 #include <cmath>
 #include <string>
@@ -21,10 +20,11 @@ struct workbook::inside {
     const exporting::minutes& told;
     exporting::voice in;
     const exporting::log_table& table;
-    std::string folder;
-    std::string path;
-    lxw_workbook* book = nullptr;
-    int sheets = 0;
+    excel_file file{in.text(told.plan.title), told.until};
+    lxw_worksheet* ballots = nullptr;  // the last sheet of ballots
+    int ballot_sheets = 0;
+    lxw_row_t ballot_row = 0;  // the last one written
+    lxw_col_t last_ballot_column = 0;
     std::vector<std::pair<lxw_row_t, exporting::result_chart>> charts;  // each with the first row of its data
 
     lxw_format *head = nullptr, *title = nullptr, *plain = nullptr, *wrapped = nullptr, *strong = nullptr,
@@ -39,10 +39,10 @@ struct workbook::inside {
               [utc_offset](utc_seconds) { return utc_offset; }, &told.plan.translations),
           table(rows) {}
 
-    bool open();
     void add_formats();
     lxw_format* format(bool bold, bool wrap, const char* numbers = nullptr);
-    lxw_worksheet* sheet(const std::string& name);
+    lxw_worksheet* with_page_setup(lxw_worksheet* made) const;
+    lxw_worksheet* sheet(const std::string& name) { return with_page_setup(file.add_sheet(name)); }
     void heads(lxw_worksheet* on, lxw_row_t row, const std::vector<std::string>& names);
     void text(lxw_worksheet* on, lxw_row_t row, lxw_col_t column, std::string_view what, lxw_format* as = nullptr);
     void value(lxw_worksheet* on, lxw_row_t row, lxw_col_t column, const rational& what) {
@@ -83,7 +83,9 @@ struct workbook::inside {
     void write_readings(const strategy_plan& plan);
     void write_revisions(const strategy_plan& plan);
     void write_progress(lxw_worksheet* on, lxw_row_t row, lxw_col_t column, const plan_project& project);
-    void write_ballot_sheet(std::size_t index, std::uint32_t last_row);
+    void begin_ballot_sheet();
+    void write_ballot(const exporting::log_row& row);
+    void end_ballot_sheet();
 };
 
 }  // namespace sawt::hall

@@ -93,7 +93,7 @@ void workbook::inside::write_decisions() {
             value(on, row, column++, number_in(at(one.result, {"turnout", member})).value_or(0));
         };
         const auto when = [&](const std::optional<step>& did) { moment(on, row, column++, did ? did->at : 0); };
-        count(one.number);
+        count(one.listed_number);
         say(in.text(one.plan.title), one.is_void() ? struck : wrapped);
         std::vector<std::string> result = content::notice_texts(in, one.notices, notice_prominence::beside);
         result.insert(result.begin(), outcome_text(in, one));
@@ -213,7 +213,7 @@ void workbook::inside::write_results() {
     for (const decision& one : told.decisions) {
         if (one.status == item_status::waiting) continue;
         const std::string round = one.rounds > 1 ? " · " + round_text(in, one) : "";
-        text(on, row++, 0, in.number(one.number) + ". " + in.text(one.plan.title) + round,
+        text(on, row++, 0, in.number(one.listed_number) + ". " + in.text(one.plan.title) + round,
             one.is_void() ? struck_title : title);
         if (const std::string note = content::conditions_text(in, one); !note.empty())
             text(on, row++, 0, without_isolates(note));
@@ -287,7 +287,7 @@ void workbook::inside::write_turnout() {
     const auto write = [&](const decision& one, std::string_view group, std::uint64_t ballots, std::uint64_t voters,
                            lxw_format* as) {
         ++row;
-        value(on, row, 0, static_cast<std::uint64_t>(one.number));
+        value(on, row, 0, static_cast<std::uint64_t>(one.listed_number));
         text(on, row, 1, in.text(one.plan.title), as);
         value(on, row, 2, std::uint64_t{one.round});
         text(on, row, 3, group, as);

@@ -49,6 +49,12 @@ boost::system::result<file> file::scratch() {
     return made;
 }
 
+std::string file::path() const {
+    const std::string path = "/proc/self/fd/" + std::to_string(descriptor_);
+    const file reopened(::open(path.c_str(), O_RDWR | O_CLOEXEC));
+    return reopened.descriptor_ < 0 ? "" : path;
+}
+
 boost::system::result<file> file::adopt(const std::string& path) {
     const int descriptor = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
     if (descriptor < 0) return last_error();

@@ -81,6 +81,8 @@ boost::system::result<file> file::scratch() {
     return file(*descriptor);
 }
 
+std::string file::path() const { return {}; }
+
 // An open file keeps a name, so it is moved out of its folder, which can then be removed.
 boost::system::result<file> file::adopt(const std::string& path) {
     const fs::path moved = scratch_name();

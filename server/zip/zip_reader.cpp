@@ -1,6 +1,6 @@
-#include "server/downloads/zip_reader.hpp"
+#include "server/zip/zip_reader.hpp"
 
-#include "server/downloads/zip_input.hpp"
+#include "server/zip/zip_input.hpp"
 
 namespace sawt::hall {
 

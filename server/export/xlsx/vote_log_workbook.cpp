@@ -1,31 +1,31 @@
-#include "server/export/ooxml/vote_log_workbook.hpp"
+#include "server/export/xlsx/vote_log_workbook.hpp"
 
 #include "server/export/text_length.hpp"
 #include "server/export/words.hpp"
+#include "server/export/xlsx/table_workbook.hpp"
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
-namespace sawt::exporting {
+namespace sawt::hall {
 
 namespace {
 
-using ooxml::cell_style;
+using namespace exporting;
 
 class vote_log_sheet {
 public:
-    vote_log_sheet(const voice& in, const vote_log_round& round, ooxml::streamed_workbook& book)
-        : in_(in), round_(round), vote_(*round.vote), book_(book) {}
+    vote_log_sheet(const voice& in, const vote_log_round& round, std::string number, table_workbook& book)
+        : in_(in), round_(round), vote_(*round.vote), number_(std::move(number)), book_(book) {}
 
-    // Stops after the notes, and leaves the last sheet open.
+    // Stops after the notes.
     void write(std::size_t rows_max) {
         begin(1);
+        if (round_.is_main) book_.open_on_this_sheet();
         std::size_t rows = 0;
         round_.each_row([&](const vote_log_row& row) {
-            if (rows > 0 && rows % rows_max == 0) {
-                book_.end_sheet();
-                begin(1 + rows / rows_max);
-            }
+            if (rows > 0 && rows % rows_max == 0) begin(1 + rows / rows_max);
             ++rows;
             if (row.is == vote_log_row::kind::ballot)
                 book_.add_figure(static_cast<double>(row.number), cell_style::figure);
@@ -58,7 +58,6 @@ private:
         return std::string(in_(row == abstention ? words::vote_log_abstention : words::vote_log_invalid));
     }
 
-    // The numbers of the vote, its round and the page keep the name unique.
     void begin(std::size_t page) {
         std::vector<std::string> headings;
         std::vector<std::size_t> widths;
@@ -77,9 +76,7 @@ private:
         }
         if (round_.has_text) add(in_(words::choices), 60);
 
-        std::string number = std::to_string(vote_.number);
-        if (vote_.rounds > 1) number += "." + std::to_string(vote_.round);
-        if (page > 1) number += "-" + std::to_string(page);
+        const std::string number = page > 1 ? number_ + "-" + std::to_string(page) : number_;
         const bool fills_window = length_of(round_.title) > 200;  // as the text of a motion can
         book_.begin_sheet(number + " " + in_.text(vote_.plan.title), std::move(widths), fills_window ? 0 : 3);
         book_.add_paragraph(round_.title, cell_style::title);
@@ -103,32 +100,38 @@ private:
     const voice& in_;
     const vote_log_round& round_;
     const decision& vote_;
-    ooxml::streamed_workbook& book_;
+    std::string number_;
+    table_workbook& book_;
 };
 
 }  // namespace
 
-void write_vote_log_workbook(const voice& in, const vote_log& votes, ooxml::part_sink sink, std::size_t rows_max) {
-    ooxml::streamed_workbook book(in, std::move(sink));
+boost::system::result<platform::file> vote_log_excel_file(
+    const voice& in, const chronicle& replayed, const minutes& told, std::size_t rows_max) {
+    const vote_log votes(in, replayed, told);
+    table_workbook book(in, votes.title(), told.until);
+    std::map<std::string, int> replaced_rounds;
     const std::string warning = votes.warning();
     bool is_empty = true;
     votes.each_round([&](const vote_log_round& round) {
         is_empty = false;
-        if (round.is_main) book.open_on_next_sheet();
-        vote_log_sheet(in, round, book).write(rows_max);
+        const decision& vote = *round.vote;
+        std::string number = std::to_string(vote.listed_number);
+        if (vote.rounds > 1) number += "." + std::to_string(vote.round);
+        // A replaced vote has the number of its replacement, and sheets need different names.
+        if (vote.is_replaced) number += "(" + std::to_string(++replaced_rounds[number]) + ")";
+        vote_log_sheet(in, round, std::move(number), book).write(rows_max);
         if (!warning.empty()) book.add_paragraph(warning, cell_style::note);
         book.add_paragraph(votes.title(), cell_style::note);
         if (!round.times.empty()) book.add_paragraph(round.times, cell_style::note);
-        book.end_sheet();
     });
     if (is_empty) {
         book.begin_sheet(std::string(in(words::vote_log)), {100}, 0);
         book.add_paragraph(votes.title(), cell_style::title);
         book.add_paragraph(
             warning.empty() ? in(words::pair, in(words::counted), in.digits("0")) : warning, cell_style::note);
-        book.end_sheet();
     }
-    std::move(book).finish(votes.title());
+    return book.finish();
 }
 
-}  // namespace sawt::exporting
+}  // namespace sawt::hall

@@ -1,4 +1,4 @@
-#include "server/downloads/zip_input.hpp"
+#include "server/zip/zip_input.hpp"
 
 #include <archive.h>
 #include <archive_entry.h>
