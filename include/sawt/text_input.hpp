@@ -1,5 +1,4 @@
-// The one reader for text that people save or paste. Pure functions. web/shared/text_input.js follows the same rules,
-// and both are tested against tests/vectors/text_input.json.
+// The one reader for text that people save or paste. Pure functions.
 #pragma once
 
 #include <cstddef>

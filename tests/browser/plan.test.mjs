@@ -272,7 +272,7 @@ inEachEngine(
         await change();
         await desk.click('[data-dialog="workshop"] [data-act="save"]');
         await desk.sees('the form is gone', () => !document.querySelector('[data-dialog="workshop"][open]'));
-        return unzipped(await day.file('plan.docx')).has('word/media/logo1.jpg');
+        return unzipped(await day.file('strategy.docx')).has('word/media/logo1.jpg');
       };
       const chooses = async () => {
         await desk.page.upload('[data-field="logo"]', [join(top, 'LICENSE')]);

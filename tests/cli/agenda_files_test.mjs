@@ -16,9 +16,6 @@ const clean = JSON.stringify(agenda, null, 2);
 const variants = {
   clean,
   'byte-order mark and CRLF': `\ufeff${clean.replaceAll('\n', '\r\n')}`,
-  'UTF-16': Buffer.from(`\ufeff${clean}`, 'utf16le'),
-  'UTF-16 without a byte-order mark': Buffer.from(clean, 'utf16le').swap16(),
-  'no-break spaces and direction marks': clean.replaceAll('  ', '\u00a0\u00a0').replaceAll('",', '"\u200e,'),
 };
 const windows1256 = Buffer.concat([
   Buffer.from('{\n"title": "'),
@@ -43,20 +40,21 @@ test('all variants of a file are one workshop, and give the same agenda through 
   assert.match((await post(windows1256)).error.text, /line 2, column 11.*save it as UTF-8/);
 });
 
-test('a file in another encoding is refused with its position', async () => {
-  const { path } = scratchFolder();
-  writeFileSync(join(path, 'agenda.json'), windows1256);
-  const { code, stderr } = await runAsync([
-    'serve',
-    join(path, 'agenda.json'),
-    '--listen',
-    '127.0.0.1:0',
-    '--data',
-    path,
-  ]);
-  assert.equal(code, 2);
-  assert.match(stderr, /line 2, column 11.*save it as UTF-8/);
-});
+const refused = {
+  'Windows-1256': [windows1256, /is not UTF-8 text \(line 2, column 11\); save it as UTF-8/],
+  'UTF-16': [Buffer.from(`\ufeff${clean}`, 'utf16le'), /is not UTF-8 text .*; save it as UTF-8/],
+  'UTF-16 without a byte-order mark': [Buffer.from(clean, 'utf16le'), /is not UTF-8 text .*; save it as UTF-8/],
+  'no-break spaces': [clean.replaceAll('  ', '\u00a0\u00a0'), /line 2, column 1: character U\+00A0/],
+};
+for (const [name, [content, message]] of Object.entries(refused))
+  test(`a file with ${name} is refused with the cause`, async () => {
+    const { path } = scratchFolder(),
+      file = join(path, 'agenda.json');
+    writeFileSync(file, content);
+    const { code, stderr } = await runAsync(['serve', file, '--listen', '127.0.0.1:0', '--data', path]);
+    assert.equal(code, 2);
+    assert.match(stderr, message);
+  });
 
 test('a file whose name is not UTF-8 is served', () => {
   const { path } = scratchFolder();

@@ -51,7 +51,7 @@ test('minutes name the zone beside the day, which depends on it', async (t) => {
 test('every format of a version names it, and has nothing that came later', async (t) => {
   const { workshop, text, page } = await open(t),
     [{ entry, check }] = (await readRegister(workshop)).versions,
-    files = ['strategy.docx', 'strategy.html', 'plan.docx', 'report.html', 'slides.pptx', 'strategy.pptx'],
+    files = ['strategy.docx', 'strategy.html', 'report.html', 'slides.pptx', 'strategy.pptx'],
     texts = [await page('as=adopted'), await text('strategy.docx?as=adopted')];
   for (const file of files) texts.push(await text(`${file}?version=1`));
   for (const shown of texts) {

@@ -62,15 +62,13 @@ async function documentsIn(workshop, lang, archive, has_cards) {
     published = await request(workshop, `/plan/${workshop.code}?lang=${lang}`),
     // Until the plan is shown on the projector, only the archive has its page.
     plan_page = published.ok ? await published.text() : archive.get(`sawt-${workshop.code}/plan-${lang}.html`);
-  const word = wordText(await file('plan.docx')),
+  const has_strategy = archive.has(`sawt-${workshop.code}/strategy-${lang}.docx`),
     minutes = wordText(await file('minutes.docx')),
-    strategy = wordText(await file('strategy.docx')),
+    word = has_strategy ? wordText(await file('strategy.docx')) : minutes,
     report = htmlText(await file('report.html')),
     one_page = htmlText(await download(workshop, `report.html?layout=page&lang=${lang}`));
   return {
-    // `plan.docx` is one of these, unless a meeting with a strategy also had motions or elections.
     ...(minutes !== word && { minutes }),
-    ...(minutes !== word && strategy !== word && { strategy }),
     report,
     ...(one_page !== report && { one_page }),
     word,

@@ -37,9 +37,9 @@ async function download(path, key = running.keys.organiser) {
 const exported = (...options) =>
   runCommand(['export', running.code, '--data', join(running.folder, 'data'), ...options], { encoding: 'utf8' });
 
-test('count takes its options before or after the file, and reads UTF-16 from standard input', () => {
+test('count takes its options before or after the file, and reads Notepad’s UTF-8 from standard input', () => {
   const text = readFileSync(new URL('samples/site.toi', import.meta.url), 'utf8');
-  const input = Buffer.from(`\uFEFF${text.replaceAll('\n', '\r\n')}`, 'utf16le');
+  const input = Buffer.from(`\uFEFF${text.replaceAll('\n', '\r\n')}`);
   const args = ['count', '--method', 'borda', '--param', 'start=0.5', '-', '--seats', '2'];
   const result = JSON.parse(String(commandOutput(args, { input })));
   assert.deepEqual(result.params, { seats: 2, start: '0.5' });

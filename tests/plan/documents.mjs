@@ -13,7 +13,7 @@ export const textOf = (html) =>
 
 /** @param {StrategyDay} day @param {string} [lang] */
 export const wordOf = async (day, lang = 'en') =>
-  paragraphsOf(String(unzipped(await day.file(`plan.docx?lang=${lang}`)).get('word/document.xml'))).map((one) => ({
+  paragraphsOf(String(unzipped(await day.file(`strategy.docx?lang=${lang}`)).get('word/document.xml'))).map((one) => ({
     ...one,
     text: one.text.replace(/\p{Cf}/gu, ''),
   }));

@@ -28,7 +28,7 @@ test('hostile texts stay texts on the page, in the report, the Word file, the sl
   assert.doesNotMatch(page, TURNS);
 
   // These two files embed names in their own direction, and end each embedding within its paragraph.
-  const word = unzipped(await day.file('plan.docx?lang=ar')),
+  const word = unzipped(await day.file('strategy.docx?lang=ar')),
     slides = unzipped(await day.file('slides.pptx?lang=ar'));
   const parts = [...word, ...slides].flatMap(([name, content]) =>
     name.endsWith('.xlsx') ? [...unzipped(content)] : [[name, content]],

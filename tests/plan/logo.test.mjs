@@ -25,7 +25,7 @@ test('a logo from the agenda or the desk is on every paper, and what is none is 
   t.after(() => stage.close());
   const sets = (logo) => day.desk.act('agenda', { what: { letterhead: { ...letterhead, logo } } });
   const standsEverywhere = async (file, width_mm, height_mm) => {
-    const parts = unzipped(await day.file('plan.docx'));
+    const parts = unzipped(await day.file('strategy.docx'));
     assert.deepEqual(parts.get('word/media/logo.png'), file);
     assert.ok(parts.get('word/header1.xml').includes(`cx="${width_mm * 36_000}" cy="${height_mm * 36_000}"`));
     for (const html of [await day.file('report.html'), await day.running.get(`/plan/${day.running.code}`)])

@@ -222,7 +222,7 @@ export class StrategyDay {
     await this.desk.act('show', { view: 'plan' });
   }
 
-  /** @param {string} name such as `plan.docx?lang=ar` @returns {Promise<Buffer>} */
+  /** @param {string} name such as `strategy.docx?lang=ar` @returns {Promise<Buffer>} */
   async file(name) {
     const answer = await request(this.running, `/api/workshops/${this.running.code}/${name}`, {
       key: this.running.keys.organiser,

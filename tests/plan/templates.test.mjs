@@ -21,7 +21,8 @@ async function open(t, template) {
 async function documentsOf(day) {
   const partsOf = async (name, pattern) =>
     [...unzipped(await day.file(`${name}?lang=en`))].flatMap(([part, xml]) => (pattern.test(part) ? String(xml) : []));
-  const [word] = await partsOf('plan.docx', /^word\/document\.xml$/);
+  const { plan } = JSON.parse(await day.file('comparison.json')),
+    [word] = await partsOf(plan?.objectives?.length ? 'strategy.docx' : 'minutes.docx', /^word\/document\.xml$/);
   const texts = {
     report: String(await day.file('report.html?lang=en')).replace(/<style>.*?<\/style>/s, ''),
     word: paragraphsOf(word)
@@ -30,7 +31,6 @@ async function documentsOf(day) {
     slides: (await partsOf('slides.pptx', /^ppt\/slides\/slide\d+\.xml$/)).join('\n'),
     workbook: JSON.stringify((await readSheets(await day.file('log.xlsx?lang=en'))).map(({ data }) => data)),
   };
-  const { plan } = JSON.parse(await day.file('comparison.json'));
   return {
     texts: Object.fromEntries(Object.entries(texts).map(([name, text]) => [name, plain(text)])),
     objectives: (plan?.objectives ?? []).map(({ text }) => text.en ?? text),

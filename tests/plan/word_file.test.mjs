@@ -447,7 +447,7 @@ function slidesHold(files, plan, lang) {
 async function filesHold(day, languages) {
   const plan = planIn((await day.file('log.jsonl')).toString());
   for (const lang of languages) {
-    documentHolds(unzipped(await day.file(`plan.docx?lang=${lang}`)), plan, lang);
+    documentHolds(unzipped(await day.file(`strategy.docx?lang=${lang}`)), plan, lang);
     slidesHold(unzipped(await day.file(`slides.pptx?lang=${lang}`)), plan, lang);
   }
   return plan;
@@ -481,7 +481,7 @@ test('a whole day: every word and number of the Word file and the slides is in t
     ['ppt/slides/slide4.xml', '39%', '40%'],
   ];
   const files = {
-    word: unzipped(await day.file('plan.docx?lang=en')),
+    word: unzipped(await day.file('strategy.docx?lang=en')),
     ppt: unzipped(await day.file('slides.pptx?lang=en')),
   };
   for (const [part, from, to] of changes) {

@@ -106,7 +106,7 @@ test('every export equals that of Linux, in a file and on standard output', asyn
     need('fflate').unzipSync(zip, { filter: ({ name }) => !name.endsWith('/check.html') });
   const file = join(folder, 'النتائج');
   for (const { code } of workshops) {
-    for (const format of ['jsonl', 'csv', 'xlsx', 'report', 'plan', 'hand-over', 'agenda']) {
+    for (const format of ['jsonl', 'csv', 'xlsx', 'report', 'votes', 'strategy', 'hand-over', 'agenda']) {
       const args = ['export', code, '--data', data, '--format', format];
       const content = format === 'hand-over' ? withoutCheckPage : (/** @type {Buffer} */ bytes) => bytes;
       const expected = content(outputOf(linux, args));

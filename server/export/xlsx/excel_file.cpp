@@ -121,8 +121,10 @@ boost::system::result<platform::file> excel_file::finish() {
     if (!sizes) return sizes.error();
     errno = 0;
     if (workbook_close(std::exchange(book_, nullptr)) != LXW_NO_ERROR) return last_file_error();
+    const int ignored_error = platform::is_out_of_space(errno) ? errno : EIO;
     auto file = platform::file::adopt(path_);
-    if (file && !is_whole_workbook(*file, *sizes)) return make_error_code(boost::system::errc::io_error);
+    if (file && !is_whole_workbook(*file, *sizes))
+        return boost::system::error_code(ignored_error, boost::system::generic_category());
     return file;
 }
 

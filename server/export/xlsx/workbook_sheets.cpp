@@ -350,10 +350,11 @@ void workbook::inside::write_agenda() {
         for (std::size_t i = 0; i < told.plan.languages.size(); ++i)
             text(on, row, static_cast<lxw_col_t>(4 + i), written.in(told.plan.languages[i]), as);
     };
-    std::uint64_t place = 0;
     for (const item& one : told.items) {
         ++row;
-        value(on, row, 0, ++place);
+        const auto vote =
+            std::ranges::find_if(told.decisions, [&](const decision& each) { return each.plan.id == one.id; });
+        if (vote != told.decisions.end()) value(on, row, 0, static_cast<std::uint64_t>(vote->listed_number));
         text(on, row, 1, one.id, strong);
         text(on, row, 2,
             in(one.kind == item_kind::vote        ? words::kind_vote

@@ -135,7 +135,7 @@ export async function documentReaders(server, page) {
   return {
     report: await reportReader(await download('report.html'), page),
     workbook: await workbookReader(await download('log.xlsx')),
-    Word: wordReader(await download('plan.docx')),
+    Word: wordReader(await download('minutes.docx')),
     PowerPoint: slidesReader(await download('slides.pptx')),
   };
 }

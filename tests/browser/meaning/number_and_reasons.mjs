@@ -60,7 +60,7 @@ function faultsIn(output, id, text, { says, never } = SUBJECTS[id]) {
 
 async function documentFaults(server, page) {
   const download = async (name) => (await bytes(server, `${name}?lang=en`)).body,
-    word = paragraphsOf(String(unzipped(await download('plan.docx')).get('word/document.xml'))),
+    word = paragraphsOf(String(unzipped(await download('minutes.docx')).get('word/document.xml'))),
     results = (await readSheets(await download('log.xlsx'))).find(({ sheet }) => sheet === 'Results').data;
   await page.raw.setContent(String(await download('report.html')));
   const texts = {

@@ -24,7 +24,7 @@ export async function translateEverything(workshop) {
   await savesSheet(desk);
 
   const { report_untranslated } = wordsOf('report')[lang];
-  const word = String(unzipped((await bytes(running, `plan.docx?lang=${lang}`)).body).get('word/document.xml')),
+  const word = String(unzipped((await bytes(running, `strategy.docx?lang=${lang}`)).body).get('word/document.xml')),
     names = Array.from({ length: workshop.scenario.participants + 3 }, (_, at) => nameOf(at)),
     texts = paragraphsOf(word).map(({ text }) => names.reduce((rest, name) => rest.replaceAll(name, ''), text));
   // People's names are not translated.
