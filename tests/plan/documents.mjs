@@ -11,9 +11,9 @@ export const textOf = (html) =>
     .replace(/<\/(p|li|td|th|h\d)>|<br>/gu, '\n')
     .replace(/<[^>]*>|\p{Cf}/gu, '');
 
-/** @param {StrategyDay} day @param {string} [lang] */
-export const wordOf = async (day, lang = 'en') =>
-  paragraphsOf(String(unzipped(await day.file(`strategy.docx?lang=${lang}`)).get('word/document.xml'))).map((one) => ({
+/** @param {StrategyDay} day @param {string} [lang] @param {'strategy' | 'minutes'} [name] */
+export const wordOf = async (day, lang = 'en', name = 'strategy') =>
+  paragraphsOf(String(unzipped(await day.file(`${name}.docx?lang=${lang}`)).get('word/document.xml'))).map((one) => ({
     ...one,
     text: one.text.replace(/\p{Cf}/gu, ''),
   }));

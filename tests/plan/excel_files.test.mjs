@@ -92,8 +92,9 @@ test('without room for its temporary files, an export is whole or fails with the
       statuses = new Set();
     for (let limit = 4096; !statuses.has(0); limit = Math.ceil(limit * 1.5)) {
       assert.ok(limit < 2 ** 26, format);
-      const args = [`--fsize=${limit}`, program, ...exportOf(day, format)],
-        { status, stdout, stderr } = spawnSync('prlimit', args, { env, maxBuffer: 2 ** 26 }),
+      // A full disk sends no signal, unlike this limit.
+      const args = ['--ignore-signal=XFSZ', 'prlimit', `--fsize=${limit}`, program, ...exportOf(day, format)],
+        { status, stdout, stderr } = spawnSync('env', args, { env, maxBuffer: 2 ** 26 }),
         what = `${format} within ${limit} bytes: ${stderr}`;
       statuses.add(status);
       assert.ok(!hasSanitizerReport(String(stderr)), what);

@@ -371,10 +371,10 @@ function documentHolds(files, plan, lang) {
     plan.left.filter((term) => (!has_objectives || asks_for_ideas) && !taken.has(term)).sort(),
   );
   const annex = under(words.plan_decided);
-  // The minutes do not repeat the rows of their summary.
+  // The strategy leaves out the motion to meet monthly. The minutes do not repeat the rows of their summary.
   tableHolds(
     annex,
-    votes.filter((_, at) => has_objectives || !decisions.includes(plan.votes[at])),
+    votes.filter((_, at) => (has_objectives ? plan.votes[at].id !== 'monthly' : !decisions.includes(plan.votes[at]))),
   );
   saysOnly(proseOf(annex), plan.code, priorities?.check);
   assert.deepEqual(textsOf([...unread]), [], 'every section was compared');
@@ -445,9 +445,10 @@ function slidesHold(files, plan, lang) {
 }
 
 async function filesHold(day, languages) {
-  const plan = planIn((await day.file('log.jsonl')).toString());
+  const plan = planIn((await day.file('log.jsonl')).toString()),
+    word_file = plan.objectives.length > 0 ? 'strategy.docx' : 'minutes.docx';
   for (const lang of languages) {
-    documentHolds(unzipped(await day.file(`strategy.docx?lang=${lang}`)), plan, lang);
+    documentHolds(unzipped(await day.file(`${word_file}?lang=${lang}`)), plan, lang);
     slidesHold(unzipped(await day.file(`slides.pptx?lang=${lang}`)), plan, lang);
   }
   return plan;
