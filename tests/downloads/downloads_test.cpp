@@ -175,7 +175,8 @@ TEST_CASE("a long vote log continues on further sheets, and the last has the tot
 
 TEST_CASE("text stays text on every sheet of a workbook with more sheets than temporary files") {
     constexpr int sheets = 205;
-    hall::table_workbook book(exporting::voice("en", {"en"}, false), "Title", 1795507200);
+    const std::vector<std::string> languages{"en"};
+    hall::table_workbook book(exporting::voice("en", languages, false), "Title", 1795507200);
     for (int i = 1; i <= sheets; ++i) {
         book.begin_sheet(std::to_string(i) + " ???", {20, 20, 20}, 1);
         for (const char* text : {"=1+1", "_x0041_", "a\x01<b>&"}) book.add_text(text, hall::cell_style::text);

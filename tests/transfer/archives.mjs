@@ -1,20 +1,11 @@
 // Takes ZIP archives apart and builds them, sound or not.
 
-import { deflateRawSync, gzipSync, inflateRawSync } from 'node:zlib';
+import { deflateRawSync, gzipSync } from 'node:zlib';
+
+import { unzipped } from '../plan/word_file.mjs';
 
 /** @returns {Map<string, Buffer>} */
-export function membersOf(zip) {
-  const members = new Map();
-  for (let at = 0; zip.readUInt32LE(at) === 0x04034b50;) {
-    const name_end = at + 30 + zip.readUInt16LE(at + 26),
-      start = name_end + zip.readUInt16LE(at + 28),
-      end = start + zip.readUInt32LE(at + 18),
-      bytes = zip.subarray(start, end);
-    members.set(zip.toString('utf8', at + 30, name_end), zip.readUInt16LE(at + 8) ? inflateRawSync(bytes) : bytes);
-    at = end;
-  }
-  return members;
-}
+export const membersOf = (zip) => unzipped(zip);
 
 /** A member that unpacks to `piece` repeated, with a wrong checksum that a reader would see only at its end. */
 export const repeated = (piece, times) => ({
