@@ -46,6 +46,7 @@ const LAYERS = [
     'server/platform/windows',
   ],
   ['server/assets'],
+  ['server/zip'],
   ['server/export/xlsx'],
   ['server/log'],
   ['server/downloads'],
