@@ -186,9 +186,9 @@ async function checkLanguages({ running }) {
   assert.deepEqual(await readSheets(written('xlsx', 'ar')), await readSheets(arabic.body));
 
   assert.deepEqual(written('slides', 'ar'), (await bytes(running, 'slides.pptx?lang=ar')).body);
-  assert.deepEqual(written('plan', 'ar'), (await bytes(running, 'plan.docx?lang=ar')).body);
+  assert.deepEqual(written('minutes', 'ar'), (await bytes(running, 'minutes.docx?lang=ar')).body);
 
-  for (const path of ['report.html', 'plan.docx', 'slides.pptx', 'log.xlsx', 'hand-over.zip']) {
+  for (const path of ['report.html', 'minutes.docx', 'slides.pptx', 'log.xlsx', 'hand-over.zip']) {
     const refused = await fetch(`http://127.0.0.1:${running.port}/api/workshops/${running.code}/${path}`, {
       headers: { authorization: `Bearer ${running.keys.stage}` },
     });
@@ -216,7 +216,7 @@ async function checkArchive({ running }) {
         `report-${lang}.html`,
         `sheets-${lang}.xlsx`,
         `vote-log-${lang}.xlsx`,
-        `plan-${lang}.docx`,
+        `minutes-${lang}.docx`,
         `plan-${lang}.html`,
         `slides-${lang}.pptx`,
       ]),

@@ -44,7 +44,7 @@ test('the report embeds logos and option pictures with their alternative text, a
 
 test('the Word file and the plan page have the logos, and all share one readable accent', async () => {
   const accent = report.match(/.*--act:#(\w{6})/s)[1],
-    parts = unzipped(await day.file('plan.docx')),
+    parts = unzipped(await day.file('strategy.docx')),
     answer = await fetch(`http://${day.workshop.listen}/plan/${day.workshop.code}?lang=en`),
     page = await answer.text();
   assert.match(accent, /^[89a-c]\w[4-6]\w00$/, 'a darker orange');
@@ -68,7 +68,7 @@ test('the slides say that they leave out the options’ pictures', async () => {
 test('without the files, the alternative text stands in', async (t) => {
   const { file } = await presentedDay(t, false),
     html = String(await file('report.html')),
-    parts = unzipped(await file('plan.docx'));
+    parts = unzipped(await file('strategy.docx'));
   assert.doesNotMatch(html, /<img/);
   for (const { image } of [...logos, ...pictures]) assert.ok(textOf(html).includes(image.alt.en));
   assert.ok(textOf(String(parts.get('word/header1.xml'))).includes(logos[0].image.alt.en));
@@ -125,7 +125,7 @@ test('speaker notes and pending or hidden text are in no export but the log, and
       for (const [inner, part] of unzipped(bytes)) collect(`${name}/${inner}`, part);
     else files.set(name, String(bytes));
   };
-  for (const name of ['hand-over.zip', 'log.csv', 'log.xlsx', 'report.html', 'plan.docx', 'agenda.json', 'results'])
+  for (const name of ['hand-over.zip', 'log.csv', 'log.xlsx', 'report.html', 'strategy.docx', 'agenda.json', 'results'])
     collect(name, await day.file(name));
   collect('plan.html', await (await fetch(`http://${day.workshop.listen}/plan/${day.workshop.code}`)).text());
   const holding = (text) =>
@@ -149,7 +149,7 @@ test('ideas stand in their categories after merging and moving, and options name
   assert.deepEqual(Object.fromEntries(fields.map(([, id, html]) => [id, all(html, /<li>(.*?)<\/li>/g).flat()])), board);
   assert.match(all(report, /data-from="p1">(.*?)<\/p>/g)[0][0], /: Cheap imports \(Threats\)$/);
 
-  const cards = paragraphsOf(String(unzipped(await day.file('plan.docx')).get('word/document.xml'))).filter(
+  const cards = paragraphsOf(String(unzipped(await day.file('strategy.docx')).get('word/document.xml'))).filter(
     ({ under, style }) => under === 'Strengths, weaknesses, opportunities and threats' && style === 'ListBullet',
   );
   assert.deepEqual(

@@ -66,7 +66,7 @@ test('exports keep each logo in its format, and only a light one gets a dark pla
       ['logo', 'image/jpeg'],
     ],
   );
-  const word = unzipped(await file('plan.docx'));
+  const word = unzipped(await file('strategy.docx'));
   assert.deepEqual([word.get('word/media/logo1.png'), word.get('word/media/logo2.jpg')], [png, opaque]);
   assert.equal(String(word.get('word/header1.xml')).match(/<a:solidFill>/g).length, 1);
   assert.ok((await file('hand-over.zip')).includes(`/images/${hashOf(png)}.png`));

@@ -25,7 +25,7 @@ test('a strategy day, from the first idea to the verified ZIP export', async (t)
   const archive = await day.file('hand-over.zip'),
     files = unzipSync(archive),
     inside = (name) => files[`sawt-${running.code}/${name}`];
-  assert.match(strFromU8(unzipSync(inside('plan-ar.docx'))['word/document.xml']), /شراء جهاز فحص/);
+  assert.match(strFromU8(unzipSync(inside('strategy-ar.docx'))['word/document.xml']), /شراء جهاز فحص/);
   assert.ok(unzipSync(inside('sheets-ar.xlsx'))['xl/workbook.xml']);
 
   const exported = join(running.folder, 'كل النتائج.zip'),

@@ -14,7 +14,7 @@ import { paragraphsOf, unzipped } from './word_file.mjs';
 const withoutMarkup = (xml) => xml.replace(/<style[^]*?<\/style>|<[^>]*>|[\u200e\u200f\u2066-\u2069]/g, '');
 const wordFile = async (day, lang = 'en') =>
   paragraphsOf(
-    unzipped(await day.file(`plan.docx?lang=${lang}`))
+    unzipped(await day.file(`strategy.docx?lang=${lang}`))
       .get('word/document.xml')
       .toString(),
   );
@@ -201,7 +201,7 @@ test('in the Word file no run mixes directions, and a project’s sheet stays on
   await day.whole();
   await edit(day, '1-1', { what: 'مختبر ISO 17025 (testing) مشترك' });
   for (const lang of ['ar', 'fr']) {
-    const xml = unzipped(await day.file(`plan.docx?lang=${lang}`))
+    const xml = unzipped(await day.file(`strategy.docx?lang=${lang}`))
       .get('word/document.xml')
       .toString();
     for (const [run] of xml.matchAll(/<w:r>.*?<\/w:r>/g))

@@ -46,7 +46,7 @@ const totalsIn = (html) => textOf(html.match(/<div class="totals">(.*?)<\/div>/)
 /** The rows of the table under a heading of the Word file, each cell as its paragraphs. */
 async function wordTable(lang, heading) {
   const rows = [];
-  const xml = String(unzipped(await day.file(`plan.docx?lang=${lang}`)).get('word/document.xml'));
+  const xml = String(unzipped(await day.file(`strategy.docx?lang=${lang}`)).get('word/document.xml'));
   for (const { under, row, cell, text } of paragraphsOf(xml))
     if (under.includes(heading) && row > 0) ((rows[row - 1] ??= [])[cell] ??= []).push(text);
   return rows;
@@ -64,7 +64,7 @@ test('without an approval, the plan as adopted has no status and news, and claim
   for (const text of [
     adopted,
     String(await day.file('report.html?lang=en&as=adopted')),
-    String(unzipped(await day.file('plan.docx?lang=en&as=adopted')).get('word/document.xml')),
+    String(unzipped(await day.file('strategy.docx?lang=en&as=adopted')).get('word/document.xml')),
     (await exported('--format', 'report')).stdout,
   ].map(textOf)) {
     assert.ok(text.includes('No approval of the plan is on record') && text.includes(written[1][0].step));

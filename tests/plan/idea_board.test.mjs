@@ -171,7 +171,7 @@ test('a round with nothing but a flip chart has a result, and keeps its categori
   await desk.act('close', { item });
   assert.equal((await recounted(server)).turnout.ballots, 0);
   assert.match(await server.read('report.html?lang=en'), /Imports/);
-  for (const file of ['plan.docx', 'log.xlsx', 'hand-over.zip']) await server.read(file);
+  for (const file of ['minutes.docx', 'log.xlsx', 'hand-over.zip']) await server.read(file);
   assert.equal(await tries(desk, 'remove'), 'has-ballots');
 });
 

@@ -204,10 +204,10 @@ test('documents have the language’s direction, numbers, dates, fonts and wordi
   assert.match(turkish, /\d (Ocak|Şubat|Mart|Nisan|Mayıs|Haziran|Temmuz|Ağustos|Eylül|Ekim|Kasım|Aralık) \d{4}/);
   assert.ok(persian.includes(documentBooks.get('fa').report.decided));
   assert.ok(turkish.includes(documentBooks.get('tr').report.decided));
-  assert.match(await partOf('plan.docx?lang=fa', 'word/styles.xml'), /w:bidi="fa"/);
-  assert.match(await partOf('plan.docx?lang=hi', 'word/styles.xml'), /w:cs="Nirmala UI"[^]*w:bidi="hi"/);
+  assert.match(await partOf('strategy.docx?lang=fa', 'word/styles.xml'), /w:bidi="fa"/);
+  assert.match(await partOf('strategy.docx?lang=hi', 'word/styles.xml'), /w:cs="Nirmala UI"[^]*w:bidi="hi"/);
   assert.match(
-    await partOf('plan.docx?lang=zh-CN', 'word/styles.xml'),
+    await partOf('strategy.docx?lang=zh-CN', 'word/styles.xml'),
     /w:eastAsia="Microsoft YaHei"[^]*w:eastAsia="zh-Hans"/,
   );
   assert.match(await partOf('slides.pptx?lang=zh-Hans', 'ppt/theme/theme1.xml'), /<a:ea typeface="Microsoft YaHei"/);
@@ -215,7 +215,7 @@ test('documents have the language’s direction, numbers, dates, fonts and wordi
   const names = [...unzipped((await bytes(running, 'hand-over.zip')).body).keys()];
   for (const lang of languages)
     assert.ok(
-      names.some((name) => name.endsWith(`/plan-${lang}.docx`)),
+      names.some((name) => name.endsWith(`/minutes-${lang}.docx`)),
       lang,
     );
 });
@@ -238,7 +238,9 @@ test('a Turkish workshop has Turkish explanations, and English documents on requ
   assert.match(english, /<html lang="en"[^]*75%[^]*comes first/);
   assert.doesNotMatch(english, /%75/);
   assert.doesNotMatch(turkish, /comes first/);
-  assert.ok((await partOf('plan.docx?lang=en', 'word/document.xml')).includes(wordsOf('report').en.document_minutes));
+  assert.ok(
+    (await partOf('minutes.docx?lang=en', 'word/document.xml')).includes(wordsOf('report').en.document_minutes),
+  );
 });
 
 test('a language without a catalogue gets the wording of another, with that one’s numbers, dates and direction', async (t) => {
@@ -247,7 +249,7 @@ test('a language without a catalogue gets the wording of another, with that one�
   assert.match(report, /<html lang="ps" dir="rtl">[^]*75\s%/);
   assert.match(report, /\d (janv|févr|mars|avr|mai|juin|juil|août|sept|oct|nov|déc)\p{L}* \d{4}/u);
   assert.doesNotMatch(report.replace(/<style>.*<\/style>/su, ''), /[۰-۹]/);
-  const with_numbers = (await partOf('plan.docx?lang=ps', 'word/document.xml'))
+  const with_numbers = (await partOf('minutes.docx?lang=ps', 'word/document.xml'))
     .split('</w:p>')
     .filter((xml) => /<w:t [^>]*>\d+ \p{Script=Latin}/u.test(xml));
   assert.ok(

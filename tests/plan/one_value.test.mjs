@@ -24,7 +24,7 @@ async function documentsOf(day) {
         input: await day.file('log.jsonl'),
       }).stdout.toString(),
     };
-  for (const name of ['plan', 'strategy', 'minutes', 'progress']) texts[name] = wordText(await file(`${name}.docx`));
+  for (const name of ['strategy', 'minutes', 'progress']) texts[name] = wordText(await file(`${name}.docx`));
   return Object.entries(texts).map(([name, text]) => [name, text.replace(/\p{Cf}|(?<=\d),(?=\d{3})/gu, '')]);
 }
 
@@ -45,7 +45,7 @@ function assertOneValue(documents, fact, patterns, expected, sources) {
   );
 }
 
-const WORD_FILES = ['plan', 'strategy', 'minutes'];
+const WORD_FILES = ['strategy', 'minutes'];
 const TOTAL = [/total for [^:]*: (\d+)/g, /^\| {2}\| Total \| (\d+)/gm];
 const ATTENDANCE = [/Participants:? (\d+)/g, /(\d+) people took part/g];
 
@@ -103,7 +103,7 @@ for (const seed of SEEDS)
         'report',
         ...(item === 'helpers' ? [] : ['slides']), // a poll's slide has no check code to find it by
         'workbook',
-        'plan',
+        ...(item === 'chair' ? [] : ['strategy']), // elections are only in the minutes
         'minutes',
       ]);
       assertOneValue(
@@ -118,14 +118,7 @@ for (const seed of SEEDS)
     const total = cast.costs['1-1'] + cast.costs['2-1'],
       [{ projects }] = JSON.parse(await day.file('projects')).workshops,
       selected = projects.filter((one) => one.selected);
-    assertOneValue(documents, 'the total', TOTAL, total, [
-      'report',
-      'slides',
-      'plan page',
-      'plan',
-      'strategy',
-      'progress',
-    ]);
+    assertOneValue(documents, 'the total', TOTAL, total, ['report', 'slides', 'plan page', 'strategy', 'progress']);
     assert.deepEqual(comparison.plan.cost, { above: total, upto: total });
     assert.deepEqual(
       selected.map(({ id, cost }) => [id, cost.upto]),
@@ -149,7 +142,6 @@ for (const seed of SEEDS)
       'report',
       'slides',
       'plan page',
-      'plan',
       'strategy',
       'progress',
     ]);

@@ -94,16 +94,12 @@ test('a working group that says it wrote a different project leaves the votes wi
   );
 });
 
-test('a meeting has both minutes and a strategy, and `plan` keeps all of its decisions', async (t) => {
+test('a meeting has both minutes, with its elections, and a strategy, with its objectives', async (t) => {
   const day = await holdDay(t, castOf(SEEDS[0])),
-    [minutes, strategy, plan] = [
-      await wordFile(day, 'minutes'),
-      await wordFile(day, 'strategy'),
-      await wordFile(day, 'plan'),
-    ];
-  for (const text of [minutes, plan]) assert.match(text, /# Elections[^]*Elected: Option x, Option y/);
+    [minutes, strategy] = [await wordFile(day, 'minutes'), await wordFile(day, 'strategy')];
+  assert.match(minutes, /# Elections[^]*Elected: Option x, Option y/);
   assert.doesNotMatch(strategy, /Option x/);
-  for (const text of [strategy, plan]) assert.match(text, /^# 1\. Option a$/m);
+  assert.match(strategy, /^# 1\. Option a$/m);
   assert.doesNotMatch(minutes, /^#+ (?:Objectives|1\. Option a)$/m);
 });
 
@@ -115,14 +111,15 @@ test('the console learns what was assumed, and a correction changes the document
   const seen = async () => (await Facilitator.open(day.running)).welcome.workshop.items[0],
     before = await seen();
   assert.deepEqual([before.role, before.assumed_role], [undefined, 'priorities']);
-  assert.match(await wordFile(day, 'plan'), /^Strategy$[^]*^\| 2 \| Candidate b /m);
+  assert.match(await wordFile(day, 'strategy'), /^Strategy$[^]*^\| 2 \| Candidate b /m);
 
   for (const role of ['aside', 'funding', 'motion', 'chairman'])
     await assert.rejects(day.desk.act('role', { item: 'board', role }), /does not fit|role must/);
   await day.desk.act('role', { item: 'board', role: 'election' });
   const after = await seen();
   assert.deepEqual([after.role, after.assumed_role, after.check], ['election', undefined, before.check]);
-  assert.match(await wordFile(day, 'plan'), /^Minutes$[^]*Elected: Candidate a/m);
+  assert.match(await wordFile(day, 'minutes'), /^Minutes$[^]*Elected: Candidate a/m);
+  assert.doesNotMatch(await wordFile(day, 'strategy'), /^\| 2 \| Candidate b /m);
   assert.match(String(await day.file('log.jsonl')), /"role":"election"/);
 });
 

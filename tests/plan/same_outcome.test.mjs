@@ -21,9 +21,10 @@ const approvals = (...ballots) => ballots.map((ids) => ({ approve: [...ids] }));
 const open = (t, items, more, groups) => StrategyDay.open(t, { languages: ['en'], items, ...more }, groups);
 
 async function documentsOf(day) {
+  const has_strategy = JSON.parse(await day.file('comparison.json')).plan?.objectives?.length > 0;
   return {
     report: textOf(await day.file('report.html?lang=en')),
-    word: (await wordOf(day)).map(({ text }) => text).join('\n'),
+    word: (await wordOf(day, 'en', has_strategy ? 'strategy' : 'minutes')).map(({ text }) => text).join('\n'),
     slides: textOf((await slideTextsOf(day)).flatMap(({ texts, rows }) => [...texts, ...rows.flat()]).join('\n')),
   };
 }

@@ -36,7 +36,7 @@ test('the Office files are consistent packages of valid parts', async (t) => {
   const add = async (...names) => {
     for (const name of names) packages.push(...packagesOf(await day.file(name)));
   };
-  await add('plan.docx?lang=fr', 'slides.pptx?lang=ar', 'votes.xlsx?lang=ar');
+  await add('strategy.docx?lang=fr', 'slides.pptx?lang=ar', 'votes.xlsx?lang=ar');
   await setPlan(day.desk, fullPlan(await objectivesOf(day.running)));
   await add('strategy.docx?lang=ar', 'progress.docx?lang=fr', 'strategy.pptx?lang=ar');
   const reviewed = await serve(t, { archive: archiveOf('reviewed_plan') }, scratch.path),

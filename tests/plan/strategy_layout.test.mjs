@@ -58,7 +58,7 @@ test('the room chooses a vision, and the profile and the evaluation are printed 
 for (const group_count of [5, 7, 12])
   test(`the figures of ${group_count} groups are in one table`, { long: group_count > 5 }, async (t) => {
     const day = await sizedDay(t, 3, { group_count }),
-      xml = plain(String(unzipped(await day.file('plan.docx?lang=en')).get('word/document.xml'))),
+      xml = plain(String(unzipped(await day.file('strategy.docx?lang=en')).get('word/document.xml'))),
       tables = xml.match(/<w:tbl>.*?<\/w:tbl>/gsu).filter((table) => table.includes('★'));
     assert.equal(tables.length, 1);
     const text = tables[0].replace(/<[^>]*>/gu, '');

@@ -42,7 +42,7 @@ async function tiedDay(t, chosen) {
 
 /** @param {StrategyDay} day @returns {Promise<Record<string, string>>} the plain text of each output */
 async function outputsOf(day) {
-  const word = String(unzipped(await day.file('plan.docx?lang=en')).get('word/document.xml')),
+  const word = String(unzipped(await day.file('strategy.docx?lang=en')).get('word/document.xml')),
     sheets = await readSheets(await day.file('log.xlsx?lang=en')),
     texts = {
       page: await day.running.get(`/plan/${day.running.code}?lang=en`),

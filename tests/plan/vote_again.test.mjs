@@ -174,7 +174,7 @@ test('two rounds are compared, unless one secret ballot, a motion’s turnout or
     );
 });
 
-test('the vote log opens on the priorities, and numbers its sheets by the agenda', async (t) => {
+test('the vote log opens on the priorities, and numbers its sheets as the minutes do', async (t) => {
   const lunch = poll('lunch', { role: 'aside', decides: false }),
     day = await openWorkshop(t, [lunch, priorities('old', OLD)], people(3));
   await day.vote('lunch', [{ choice: 'a' }]);
@@ -186,7 +186,7 @@ test('the vote log opens on the priorities, and numbers its sheets by the agenda
   assert.match(String(unzipped(await day.file('votes.xlsx')).get('xl/workbook.xml')), /activeTab="2"/);
   assert.deepEqual(
     (await day.sheets()).map(({ sheet }) => sheet),
-    ['1 lunch', '2 What comes first', '3 What comes first'],
+    ['1 lunch', '2(1) What comes first', '2 What comes first'],
   );
 });
 

@@ -23,7 +23,7 @@ const READING_ROUTES = routes.filter(
 /** The download whose audience each member of the archive shares. The others must have no marker at all. */
 const ARCHIVE_MEMBERS = [
   [/\/(report|plan)-\w+\.html$/, 'report.html'],
-  [/\.docx$|READ-ME/, 'plan.docx'],
+  [/\.docx$|READ-ME/, 'strategy.docx'],
   [/\.pptx$/, 'slides.pptx'],
   [/\.(xlsx|csv)$/, 'log.xlsx'],
   [/\.jsonl$/, 'log.jsonl'],

@@ -160,7 +160,7 @@ test(
     const passphrase = (bytes) => ['--passphrase-file', sample.fileWith(bytes, 'passphrase.txt')];
     assert.equal((await runAsync(['export', workshop.code, '-o', file, '--data', data, ...passphrase('سر')])).code, 0);
     assert.match((await importing()).stderr, /protected by a passphrase.*--passphrase-file/);
-    const notepad = passphrase(Buffer.from('\ufeffسر\r\n', 'utf16le'));
+    const notepad = passphrase('\ufeffسر\r\n');
     assert.equal((await importing(...notepad)).stdout, `workshop ${workshop.code} was added\n`);
     assert.match((await importing(...notepad)).stdout, /nothing changed/);
     assert.equal(

@@ -168,7 +168,7 @@ async function checkExports(workshop, page) {
   );
   if (answers.length === 0) return;
   if (process.env.SAWT_SCREENSHOTS)
-    for (const name of ['plan.docx', 'slides.pptx', 'report.html'])
+    for (const name of ['strategy.docx', 'slides.pptx', 'report.html'])
       writeFileSync(join(workshop.folder, name), (await bytes(running, `${name}?lang=${lang}`)).body);
 
   const deck = slidesOf(unzipped((await bytes(running, `strategy.pptx?lang=${lang}`)).body));
@@ -178,7 +178,7 @@ async function checkExports(workshop, page) {
     model.added_to_plan.slice(0, 3),
   );
 
-  const word = unzipped((await bytes(running, `plan.docx?lang=${lang}`)).body).get('word/document.xml');
+  const word = unzipped((await bytes(running, `strategy.docx?lang=${lang}`)).body).get('word/document.xml');
   const paragraphs = paragraphsOf(String(word)).map(({ text, style }) => ({ text: plain(text), style }));
   expectIn('the Word plan', paragraphs.map(({ text }) => text).join('\n'), [
     ...answers,
