@@ -26,12 +26,11 @@ std::chrono::milliseconds interval_above(std::chrono::milliseconds least) {
 
 }  // namespace
 
-audience::audience(int phone_tallies_a_second)
-    : phone_interval_min_(1000 / phone_tallies_a_second), announced_interval_(unannounced_interval) {
+audience::audience(int phone_tallies_a_second) : announced_interval_(unannounced_interval) {
     for (net::fan_out& role : by_role_) role.set_pace(std::chrono::milliseconds(1000 / tallies_a_second));
     // The projector gets every tally at once; the room already limits how often it counts.
     by_role_[static_cast<std::size_t>(core::role::stage)].set_pace(std::chrono::milliseconds(0));
-    voters().set_pace(phone_interval_min_);
+    voters().set_pace(std::chrono::milliseconds(1000 / phone_tallies_a_second));
     voters().set_interval_limit(unannounced_interval);
 }
 
@@ -39,7 +38,6 @@ audience::audience(int phone_tallies_a_second)
 // over that time, so that receipts do not queue behind a burst.
 void audience::fit_to_room(std::size_t room_size) {
     spread_ = std::min(static_cast<std::int64_t>(room_size) * spread_per_phone, spread_max);
-    voters().set_pace(std::max(phone_interval_min_, spread_));
     voters().set_spread(spread_);
 }
 

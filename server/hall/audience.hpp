@@ -65,7 +65,6 @@ private:
     std::vector<seat> seats_;
     std::vector<std::uint32_t> free_;
     std::array<net::fan_out, core::role_count> by_role_;
-    std::chrono::milliseconds phone_interval_min_;
     std::chrono::milliseconds spread_{0};  // of a round of the phones
     std::chrono::milliseconds announced_interval_;
     std::map<std::uint32_t, net::fan_out> by_feed_;

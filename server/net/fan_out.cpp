@@ -42,7 +42,9 @@ std::chrono::milliseconds fan_out::wanted_interval() const {
     return std::chrono::duration_cast<std::chrono::milliseconds>(spacing * std::ssize(places_));
 }
 
-std::chrono::milliseconds fan_out::interval() const { return std::max(pace_, std::min(wanted_interval(), limit_)); }
+std::chrono::milliseconds fan_out::interval() const {
+    return std::max({pace_, spread_, std::min(wanted_interval(), limit_)});
+}
 
 void fan_out::add(websocket& who) {
     if (!who.is_open()) return;
@@ -137,7 +139,6 @@ void fan_out::hurry() {
     if (cancel_pause()) walking_ = false;
     begin(std::chrono::steady_clock::now());
     is_urgent_ = true;
-    next_round_ -= spread_;  // the last socket of a spread round would otherwise wait for two intervals
 }
 
 void fan_out::begin(moment at) {
@@ -145,6 +146,7 @@ void fan_out::begin(moment at) {
     round_start_ = cursor_;
     limit_after_round_ = newest_limit_;
     next_round_ = at + pace_;
+    next_slice_ = at;
     ++round_;
     told_ = {notices_.newest(), topics_.newest()};
     steps_left_ = places_.size();
@@ -264,7 +266,9 @@ void fan_out::walk(socket_loop& on) {
     }
     socket_figures::add(on.figures_.deliveries, sends - not_sent);
     if (skipped > 0) socket_figures::add(on.figures_.skipped, skipped);
-    if (steps_left_ > 0 && !places_.empty()) return walk_later(on, spacing * static_cast<int>(visited));
+    const auto slice_time = spacing * static_cast<int>(visited);
+    if (steps_left_ > 0 && !places_.empty()) return walk_later(on, slice_time);
+    if (slice_time != moment::duration::zero()) next_round_ = std::max(next_round_, next_slice_ + slice_time);
     steps_left_ = 0;
     cursor_ = round_start_;  // in the same order again, so that nobody waits for nearly two rounds
     limit_ = limit_after_round_;
