@@ -7,6 +7,7 @@ import { projectsOf } from '../../web/shared/projects.js';
 import { stacksOf } from '../../web/shared/stacks.js';
 import { sheetsOf } from '../browser/room/taken_home.mjs';
 import { Facilitator, Voter } from '../support/client.mjs';
+import { until } from '../support/until.mjs';
 import { setPlan } from './plan_fields.mjs';
 import { StrategyDay, written } from './strategy_day.mjs';
 import { paragraphsOf, unzipped } from './word_file.mjs';
@@ -118,6 +119,7 @@ test('merged ideas lead in every output, as they were written, however long they
   const { spellings } = resultIn(await welcomeOf(day, 'stage'), 'ideas'),
     terms = same.map((text) => Object.keys(spellings).find((term) => spellings[term] === text));
   await day.desk.act('sort', { item: 'ideas', options: terms, what: { topic: 'alike', new: true } });
+  await until('the tally follows the receipt', async () => resultIn(await welcomeOf(day, 'stage'), 'ideas').topics);
   const results = [
     resultIn(await welcomeOf(day, 'stage'), 'ideas'),
     resultIn(await welcomeOf(day, 'organiser'), 'ideas'),

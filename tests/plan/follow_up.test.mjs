@@ -72,7 +72,7 @@ test('without an approval, the plan as adopted has no status and news, and claim
   }
   assert.match(
     (await exported('--format', 'csv')).stderr,
-    /--as adopted needs --format strategy, strategy-slides, preview, plan, report or slides/,
+    /--as adopted needs --format strategy, strategy-slides, preview, report or slides/,
   );
 });
 

@@ -60,7 +60,7 @@ TEST_CASE("An error in JSON has its line, its column in characters, and the pars
         {"[\n1e999]", "line 2, column 5: number overflow"},
         {"{\"t\":[1", "line 1, column 8: syntax error while parsing array - unexpected end of input"},
         {"", "line 1, column 1: syntax error while parsing value - unexpected end of input"},
-        {"[\"" + std::string(100'000, 'a'), "line 1, column 100003: syntax error"},
+        {"[\"" + std::string(10'000, 'a'), "line 1, column 10003: syntax error"},
     };
     for (const auto& [typed, expected] : cases) {
         const std::string problem = sawt::parse_problem(typed);

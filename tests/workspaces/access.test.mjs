@@ -45,7 +45,8 @@ const DECLARED = [
   [
     [],
     names(`POST agenda.json, POST archive, POST unarchive, POST keys, GET roster, POST roster, GET attendance.xlsx, POST images,
-      POST assistant-link, POST assistant-link/revoke, GET cards, GET results, GET round, GET ballots, GET agenda.json, GET log.jsonl, GET log.csv`),
+      POST assistant-link, POST assistant-link/revoke, GET cards, GET results, GET round, GET ballots, GET agenda.json, GET log.jsonl, GET log.csv,
+      GET plan.docx`),
   ],
 ];
 
