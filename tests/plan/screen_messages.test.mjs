@@ -37,6 +37,15 @@ async function openVote(t, vote, more) {
 
 const says = (bodies, pattern) => bodies.forEach((body) => assert.match(visibleText(body), pattern));
 
+test('a phone’s turnout is never behind the chart beside it', async (t) => {
+  const day = await openVote(t, { results: 'live', batch: 1 });
+  await day.phoneVotes('a');
+  for (const [voter, choice] of [...'aab'].entries()) await day.cast(voter, 'vote', { choice });
+  const withTurnout = (turnout) => (state) => ({ ...state, room: { ...state.room, turnout } });
+  await day.shows(({ phone }) => says([phone], /Voted: 4 of 10/), withTurnout({ voted: 1, of: 10, source: 'joined' }));
+  await day.shows(({ phone }) => says([phone], /Voted: 4(?! of)/), withTurnout({ voted: 1, of: 2, source: 'joined' }));
+});
+
 test('a notice of an unknown kind is on the phone, the projector and the console', async (t) => {
   const day = await openVote(t, { decides: true }),
     notice = { kind: 'unknown-kind', message: { say: 'notice_annulled_round', why: { text: 'INJECTED' } } };

@@ -18,6 +18,17 @@ import { hasContent } from './voting.js';
 /** @typedef {import('../shared/wire.js').Item} Item */
 /** @typedef {import('./kinds.js').Saying} Saying */
 /** @typedef {import('./view.js').View} View */
+
+/**
+ * Tallies come more often than the room's turnout, which must not be lower than the chart beside it.
+ * @param {State} state @param {Item} item @returns {import('../shared/wire.js').Attendance | undefined} nothing before the first ballot
+ */
+function newestTurnout(state, item) {
+  const turnout = state.room.item === item.id ? state.room.turnout : undefined,
+    voted = Math.max(turnout?.voted ?? 0, tallyOf(state, item.id)?.ballots ?? 0);
+  if (!turnout || voted === 0) return undefined;
+  return voted > (turnout.of ?? 0) ? { voted } : { ...turnout, voted };
+}
 /** @typedef {import('./voting.js').Voting} Voting */
 /** @typedef {'send'|'abstain'|'keep'} Action */
 
@@ -176,8 +187,7 @@ export function createVoteView(context, voting, item) {
       // "Kept" is not said before it is.
       const waited = standing.pending && !session.storage.writing ? local - standing.pending.at : 0;
       if (sent) slip.update(now_item, standing, waited);
-      // The room's count may be a moment behind this voter's own receipt.
-      const turnout = state.room.item === now_item.id && state.room.turnout?.voted ? state.room.turnout : undefined;
+      const turnout = newestTurnout(state, now_item);
       setShown(progress, standing.name === 'counted' && !!turnout);
       setText(voted, turnout ? turnoutText(i18n, now_item, turnout) : '');
       setVar(voted_fill, '--v', (turnout?.of ? turnout.voted / turnout.of : 0).toFixed(3));
