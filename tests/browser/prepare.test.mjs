@@ -261,6 +261,26 @@ inEachEngine(
       ]);
     });
 
+    test('translating a vote that was held in one language keeps its wording', async (t) => {
+      const options = [
+          { id: 'lab', text: 'مختبر فحص' },
+          { id: 'school', text: 'مدرسة مهنية' },
+        ],
+        items = [{ id: 'one', kind: 'vote', title: 'ما أولويتنا؟', method: 'plurality', options }],
+        { running, desk } = await open(t, { sawt: 1, title: 'Test', languages: ['ar', 'en'], items }),
+        [voter] = await voters(t, running, [null]);
+      await (await facilitator(t, running)).act('open', { item: 'one' });
+      voter.cast('one', { choice: 'lab' });
+      await voter.settled();
+      await desk.click('[data-act="amend"]');
+      await desk.page.raw.fill('dialog [data-option="lab"][data-lang="en"]', 'Testing laboratory');
+      await savesDialog(desk);
+      assert.deepEqual(
+        (await savedItem(running, 'one')).options.map(({ text }) => text),
+        [{ ar: 'مختبر فحص', en: 'Testing laboratory' }, 'مدرسة مهنية'],
+      );
+    });
+
     test('a vote with ballots can only be amended, and what was being typed stays a draft', async (t) => {
       const { running, desk } = await open(t, agenda({ groupRequired: false }));
       const remote = await facilitator(t, running),

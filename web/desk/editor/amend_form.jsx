@@ -61,9 +61,9 @@ function AmendForm({ item }) {
     [error, setError] = useState(''),
     [changes_meaning, setChangesMeaning] = useState(false),
     [asked, setAsked] = useState(/** @type {import('./merge_edit.js').Conflict[]} */ ([]));
-  // One nameless language where nothing has been translated yet.
+  // One nameless language where there is nothing to translate into.
   const all = desk.state.workshop?.languages ?? [],
-    langs = before.every((text) => typeof text === 'string') ? [''] : all;
+    langs = all.length < 2 && before.every((text) => typeof text === 'string') ? [''] : all;
   const nameOf = (/** @type {string} */ lang) => (lang ? languageName(lang) : t('any_language')),
     wordings = (/** @type {T} */ text) => byLanguage(text, langs, titleLanguages(opened, langs));
   const tidied = texts.map((text, at) => (text === before[at] ? text : (tidy(text) ?? '')));
