@@ -128,7 +128,7 @@ function themeTable(i18n, columns, themes) {
       cell.adopted &&
         el('span', { class: 'adopted', role: 'img', 'aria-label': i18n.t('compare_adopted') }, adoptedMarkElement()),
       cell.share !== null && ` · ${percentOf(i18n, cell.share)}`,
-      cell.share !== null && bar([cell.adopted ? 'adopted' : 'plain', cell.share / largest]),
+      cell.share !== null && bar([cell.adopted ? 'adopted' : 'not-adopted', cell.share / largest]),
       change !== null &&
         note(
           el(

@@ -3,6 +3,7 @@
 import { useMemo, useRef, useState } from 'preact/hooks';
 import { languageName } from '../../shared/language_choice.js';
 import { ruleParts } from '../../shared/rules.js';
+import { isolated } from '../../shared/text_direction.js';
 import { readTextFile, undecodedLine } from '../../shared/text_input.js';
 import { Button } from '../components/button.jsx';
 import { useI18n } from '../components/context.js';
@@ -128,7 +129,8 @@ export function NewWorkshop({ page, is_first, children }) {
       addEventListener('pageshow', () => (setBusy(false), setTyped(emptyDraft())), { once: true });
       open(workshop);
     } catch (error) {
-      setProblem(/** @type {Error} */ (error).message);
+      // The server's explanation in parentheses is in English, also in an Arabic message.
+      setProblem(/** @type {Error} */ (error).message.replace(/\(.*\)$/su, isolated));
       setBusy(false);
     }
   }
