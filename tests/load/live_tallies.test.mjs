@@ -26,8 +26,8 @@ async function openRoom(t) {
   const server = await Server.start(agenda);
   t.after(() => server.stop());
   const desk = await Facilitator.open(server),
-    witness = await connect(server),
-    join = () => connect(server);
+    join = () => connect(server, {}, { follows: false }),
+    witness = await join();
   witness.send({ type: 'follow', item: 'v' });
   let ballots = 0;
   /** Ends once a follower has the tally. */

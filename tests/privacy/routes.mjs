@@ -54,6 +54,7 @@ const NEVER_SUCCEED = {
   update_register: 'answers only with a receipt; the day runs the same command on a socket',
   record_decision: 'needs a review, and answers only with a receipt',
   retired_plan_route: 'answers 410',
+  retired_word_file: 'answers 410',
 };
 
 /** Whether some audience must get a successful answer, which shows that the request was a meaningful one. @param {Route} route */

@@ -15,21 +15,23 @@ const WebSocket = need('ws');
 
 export const newId = () => randomBytes(12).toString('hex');
 
-/** One WebSocket, and every message that it has received. */
+/** One WebSocket, and every message that it has received. A voter's follows the item on the projector, as a phone does. */
 export class Connection {
   messages = [];
   /** @type {((message: any) => void) | undefined} */
   onMessage;
   socket;
   #taken = new WeakSet();
+  /** @type {string | undefined} undefined until a voter is welcomed */
+  #followed;
 
   /**
    * Opens a socket and sends the hello, if there is one. It does not wait for a reply.
    * @param {Workshop} workshop
    * @param {object} [hello]
-   * @param {{search?: string, headers?: object}} [options] `search` is the query of the URL, with its "?"
+   * @param {{search?: string, headers?: object, follows?: boolean}} [options] `search` is the query of the URL, with its "?"
    */
-  static async open(workshop, hello, { search = '', headers } = {}) {
+  static async open(workshop, hello, { search = '', headers, follows = true } = {}) {
     const connection = new Connection(),
       url = `ws://${hostOf(workshop)}/ws/${workshop.code}${search}`,
       socket = new WebSocket(url, 'sawt.1', { perMessageDeflate: false, headers });
@@ -39,12 +41,21 @@ export class Connection {
     socket.on('error', () => {}); // "close" follows
     socket.on('message', (text) => {
       const message = JSON.parse(text);
+      if (follows) connection.#followProjector(message);
       connection.messages.push(message);
       connection.onMessage?.(message);
     });
     await once(socket, 'open');
     if (hello) connection.send({ type: 'hello', ...hello });
     return connection;
+  }
+
+  #followProjector({ type, role, workshop, stage }) {
+    if (type === 'welcome' && role === 'voter') this.#followed = ''; // a hello ends the following
+    const item = (type === 'welcome' ? workshop?.stage : type === 'change' && stage)?.item;
+    if (this.#followed === undefined || !item || item === this.#followed) return;
+    this.#followed = item;
+    this.send({ type: 'follow', item });
   }
 
   /** Does nothing once the socket has closed. @param {object | string} message a string is sent as it is */
