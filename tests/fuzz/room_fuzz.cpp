@@ -219,7 +219,7 @@ private:
 
     void act() {
         static constexpr std::array deeds{"open", "open", "open", "close", "close", "reveal", "hide", "show", "freeze",
-            "thaw", "countdown", "round", "add", "add", "replace", "amend", "remove", "void", "restore", "round",
+            "thaw", "countdown", "round", "add", "add", "replace", "amend", "remove", "void", "restore", "stands",
             "agenda", "move", "lock", "unlock", "exclude", "cover", "uncover", "sort", "sort", "hands", "format",
             "archive", "unarchive", "unarchive", "project"};
         const std::string item = some_item();
