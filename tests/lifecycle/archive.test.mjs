@@ -48,7 +48,7 @@ test('an archived workshop refuses joins and commands, also after a restart, and
   const recount = replay(log);
   assert.deepEqual([recount.faults, recount.refusals], [[], []]);
   for (const { differences } of compareRounds(recount, await running.results())) assert.deepEqual(differences, []);
-  assert.match(await running.log('csv'), /,format,[^]*,archive,/);
+  assert.match(await running.log('csv'), /,close,[^]*,archive,/);
   assert.match(await running.get(`/api/workshops/${running.code}/report.html`, running.keys.organiser), /archived/i);
 
   await (await facilitator(t, running)).act('unarchive');
