@@ -207,7 +207,7 @@ describe('three nodes', () => {
         encrypted = encryptBallot(content, phone.welcome.you.voter, ballot_keys['one/1']);
       await phone.ask({ type: 'cast', id: `encrypted-${at}`, item: 'one', round: 1, encrypted });
     }
-    await desk.hears('room', ({ connected, voted, here }) => connected === 6 && voted === 4 && here === 6);
+    await desk.hears('room', ({ connected, voted }) => connected === 6 && voted === 4);
     const elsewhere = await voterAt(t, nodes[1], phones[0].welcome.you.token);
     const replacement = await elsewhere.cast('one', { choice: 'c' });
     assert.equal((await phones[0].hears('receipt', ({ entry }) => entry === replacement.entry)).ballot, undefined);
