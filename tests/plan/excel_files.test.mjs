@@ -58,8 +58,8 @@ test('a vote has the same number in every file, also after a replacement', async
     const lines = text.replace(/\p{Cf}/gu, '').matchAll(/^[|# ]*(\d+)\b.*?Question (new|second|third)/gm),
       numbers = new Set([...lines].map(([, number, id]) => `${number} ${id}`));
     assert.deepEqual([...numbers].sort(), ['1 new', '2 second', '3 third'], name);
+    if (name !== 'minutes' && name !== 'report') assert.match(text, /^[| ]*1\(1\).*Question old/m, name);
   }
-  assert.match(texts['vote log'], /^1\(1\) Question old$/m);
 });
 
 test('the format plan is refused with the names of its replacements', async (t) => {

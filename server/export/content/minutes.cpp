@@ -188,10 +188,14 @@ void number_listed_votes(const workshop& state, minutes& told) {
     for (const auto& it : state.items())
         if (!it->rounds.empty() && state.replacement_of(it->plan.id) == nullptr)
             numbers.emplace(it.get(), numbers.size() + 1);
+    std::map<std::size_t, std::set<std::string>> replaced;
     for (decision& one : told.decisions) {
         const item_state* vote = state.find(one.plan.id);
         while (const item_state* replacement = state.replacement_of(vote->plan.id)) vote = replacement;
         one.listed_number = numbers[vote];
+        if (!one.is_replaced) continue;
+        replaced[one.listed_number].insert(one.plan.id);
+        one.replaced_mark = "(" + std::to_string(replaced[one.listed_number].size()) + ")";
     }
 }
 

@@ -90,6 +90,7 @@ struct decision {
 
     // The vote's number in every file, from 1. A replaced vote shares it with its replacement.
     std::size_t listed_number = 0;
+    std::string replaced_mark;  // tells those apart in spreadsheets: "(1)" for the first replaced vote; "" for others
     bool needs_round_number = false;  // another round of the vote counts
     std::vector<notice> history_line;
 

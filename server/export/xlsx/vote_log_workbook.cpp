@@ -110,7 +110,6 @@ boost::system::result<platform::file> vote_log_excel_file(
     const voice& in, const chronicle& replayed, const minutes& told, std::size_t rows_max) {
     const vote_log votes(in, replayed, told);
     table_workbook book(in, votes.title(), told.until);
-    std::map<std::string, int> replaced_rounds;
     const std::string warning = votes.warning();
     bool is_empty = true;
     votes.each_round([&](const vote_log_round& round) {
@@ -118,8 +117,7 @@ boost::system::result<platform::file> vote_log_excel_file(
         const decision& vote = *round.vote;
         std::string number = std::to_string(vote.listed_number);
         if (vote.rounds > 1) number += "." + std::to_string(vote.round);
-        // A replaced vote has the number of its replacement, and sheets need different names.
-        if (vote.is_replaced) number += "(" + std::to_string(++replaced_rounds[number]) + ")";
+        number += vote.replaced_mark;
         vote_log_sheet(in, round, std::move(number), book).write(rows_max);
         if (!warning.empty()) book.add_paragraph(warning, cell_style::note);
         book.add_paragraph(votes.title(), cell_style::note);

@@ -65,6 +65,7 @@ struct workbook::inside {
         if (at > 0) worksheet_write_unixtime(on, row, column, in.local(at), date);
     }
 
+    void vote_number(lxw_worksheet* on, lxw_row_t row, const exporting::decision& vote);
     void write_decisions();
     void write_results();
     lxw_row_t write_block(lxw_worksheet* on, lxw_row_t row, const exporting::decision& one, const sheet_table& block);

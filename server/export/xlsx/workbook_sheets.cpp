@@ -66,6 +66,13 @@ const decision_column decision_columns[] = {{words::number_sign, 5}, {words::que
 
 }  // namespace
 
+void workbook::inside::vote_number(lxw_worksheet* on, lxw_row_t row, const decision& vote) {
+    if (vote.is_replaced)
+        text(on, row, 0, std::to_string(vote.listed_number) + vote.replaced_mark);
+    else
+        value(on, row, 0, static_cast<std::uint64_t>(vote.listed_number));
+}
+
 void workbook::inside::write_decisions() {
     lxw_worksheet* on = sheet(std::string(in(words::sheet_decisions)));
     std::vector<std::string> names;
@@ -93,7 +100,8 @@ void workbook::inside::write_decisions() {
             value(on, row, column++, number_in(at(one.result, {"turnout", member})).value_or(0));
         };
         const auto when = [&](const std::optional<step>& did) { moment(on, row, column++, did ? did->at : 0); };
-        count(one.listed_number);
+        vote_number(on, row, one);
+        ++column;
         say(in.text(one.plan.title), one.is_void() ? struck : wrapped);
         std::vector<std::string> result = content::notice_texts(in, one.notices, notice_prominence::beside);
         result.insert(result.begin(), outcome_text(in, one));
@@ -213,7 +221,8 @@ void workbook::inside::write_results() {
     for (const decision& one : told.decisions) {
         if (one.status == item_status::waiting) continue;
         const std::string round = one.rounds > 1 ? " · " + round_text(in, one) : "";
-        text(on, row++, 0, in.number(one.listed_number) + ". " + in.text(one.plan.title) + round,
+        text(on, row++, 0,
+            in.number(one.listed_number) + in.digits(one.replaced_mark) + ". " + in.text(one.plan.title) + round,
             one.is_void() ? struck_title : title);
         if (const std::string note = content::conditions_text(in, one); !note.empty())
             text(on, row++, 0, without_isolates(note));
@@ -287,7 +296,7 @@ void workbook::inside::write_turnout() {
     const auto write = [&](const decision& one, std::string_view group, std::uint64_t ballots, std::uint64_t voters,
                            lxw_format* as) {
         ++row;
-        value(on, row, 0, static_cast<std::uint64_t>(one.listed_number));
+        vote_number(on, row, one);
         text(on, row, 1, in.text(one.plan.title), as);
         value(on, row, 2, std::uint64_t{one.round});
         text(on, row, 3, group, as);
@@ -354,7 +363,7 @@ void workbook::inside::write_agenda() {
         ++row;
         const auto vote =
             std::ranges::find_if(told.decisions, [&](const decision& each) { return each.plan.id == one.id; });
-        if (vote != told.decisions.end()) value(on, row, 0, static_cast<std::uint64_t>(vote->listed_number));
+        if (vote != told.decisions.end()) vote_number(on, row, *vote);
         text(on, row, 1, one.id, strong);
         text(on, row, 2,
             in(one.kind == item_kind::vote        ? words::kind_vote

@@ -1,9 +1,8 @@
 // What a day with annulments must say about them: one line beside the result, and everything in the history.
 
 import { needsTypedReason } from '../../../web/desk/present/vote_again.js';
-import { itemsInOrder } from '../../../web/shared/store.js';
 import { plain, textOf } from './outputs.mjs';
-import { ANNULLED_BALLOT, sheetOf, splitHistory } from './permitted.mjs';
+import { ANNULLED_BALLOT, numberOf, sheetOf, splitHistory } from './permitted.mjs';
 
 const inLanguage = (text, lang) => plain(text[lang] ?? text);
 const numbersIn = (text) => (text.match(/\d+/g) ?? []).map(Number);
@@ -98,8 +97,7 @@ function* recordFaults(meeting, vote, annulment, documents, lang) {
     if (!states(splitHistory(documents[name], lang).history.split('\n'))) yield [`History of the ${name}`, lacks];
   if (!states(sectionsOf(documents.report, [item]))) yield ['report', lacks];
 
-  const number = itemsInOrder(meeting.desk.state).findIndex(({ id }) => id === item) + 1,
-    rows = sheetOf(documents.vote_log, { number, round })?.rows ?? [],
+  const rows = sheetOf(documents.vote_log, { ...numberOf(meeting.desk.state, item), round })?.rows ?? [],
     has_reason = rows.some(([first]) => first.includes(reason));
   if (!has_reason || !numbersIn(rows[1][0]).includes(ballots)) yield ['vote log', lacks];
   if (!rows[0]?.[0].includes(inLanguage(annulment.title, lang)))

@@ -70,13 +70,25 @@ export function splitHistory(text, lang) {
   };
 }
 
+/** A vote's number in the spreadsheets. A replaced vote has that of its replacement, and a mark such as (1). */
+export function numberOf(state, id) {
+  const votes = itemsInOrder(state).filter(({ kind }) => kind === 'vote'),
+    lastOf = (vote) => (vote.replaced_by ? lastOf(state.items[vote.replaced_by]) : vote),
+    vote = state.items[id],
+    replaced = votes.filter((one) => one.replaced_by && lastOf(one) === lastOf(vote));
+  return {
+    number: votes.filter((one) => !one.replaced_by).indexOf(lastOf(vote)) + 1,
+    mark: vote.replaced_by ? `(${replaced.indexOf(vote) + 1})` : '',
+  };
+}
+
 /** Each round that has opened, in the order of the workbook. Only one round of each step counts. */
 function roundsOf({ desk, counted }) {
-  return itemsInOrder(desk.state).flatMap(({ id, rounds }, at) =>
+  return itemsInOrder(desk.state).flatMap(({ id, rounds }) =>
     rounds
       .filter(({ status }) => status !== 'waiting')
       .map(({ round }) => ({
-        ...{ id, number: at + 1, round },
+        ...{ id, ...numberOf(desk.state, id), round },
         counts: counted.some((one) => one.item === id && one.round === round),
       })),
   );
@@ -102,7 +114,7 @@ function workbookRows(sheets, rounds, lang) {
       rounds.some((one) => one.counts && one.number === Number(number) && one.round === Number(round ?? one.round)),
     results = blocksOf(
       sheets.find(({ name }) => name === label('sheet_results')).rows,
-      (cells) => filled(cells) === 1 && /^\d+\. /.test(cells[0]),
+      (cells) => filled(cells) === 1 && /^\d+(\(\d+\))?\. /.test(cells[0]),
     ),
     charted = rounds.filter((_, at) => results[at].some((cells) => filled(cells) > 2));
   function byRound([headings, ...rows]) {
@@ -133,8 +145,8 @@ function workbookRows(sheets, rounds, lang) {
 }
 
 /** The sheet of a round. Its name begins with the vote's number, and has the round's if there are several. */
-export const sheetOf = (sheets, { number, round }) =>
-  sheets.find(({ name }) => new RegExp(`^${number}(\\.${round})? `).test(name));
+export const sheetOf = (sheets, { number, round, mark }) =>
+  sheets.find(({ name }) => [`${number}${mark}`, `${number}.${round}${mark}`].includes(name.split(' ')[0]));
 
 /** A secret vote's ballots are in the order of their receipts. Their rows lose the ballot's number, and are sorted by what remains. */
 function withoutReceiptOrder(rows, number_column, receipt_column) {
