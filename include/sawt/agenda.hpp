@@ -120,8 +120,7 @@ struct item {
     // told nowhere but in the log.
     std::map<std::string, local_text, std::less<>> covered;
 
-    // Participants see an open vote's result move in steps of this many ballots; 1 shows every ballot. If absent, the
-    // step is the workshop's group_limit, and a weighted vote shows nothing until it closes.
+    // How many ballots the live result of an anonymous vote holds back. It is never fewer than two.
     std::optional<std::uint32_t> batch;
 
     local_text speaker_note{};           // for the console only; may be empty

@@ -82,6 +82,7 @@ public:
 
     // One of the blank ballots that were added is a spoiled paper.
     void note_spoiled() { ++spoiled_; }
+    void take_back_spoiled() { --spoiled_; }
 
     // A copy to be counted while this one goes on, on another thread.
     ballot_box clone() const;

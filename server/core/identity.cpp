@@ -183,6 +183,7 @@ struct identity::keyed_hash {
 identity::identity(workshop_keys keys)
     : keys_(std::move(keys)), hash_(std::make_shared<const keyed_hash>(keys_.secret)) {
     assert(!keys_.secret.empty());
+    std::copy_n(mac("draw", {}).begin(), draw_key_.size(), draw_key_.begin());
 }
 
 identity identity::with(const page_keys& fresh) const {
@@ -255,6 +256,17 @@ pseudonym identity::voter(std::string_view token, std::string_view item) const {
 
 std::string identity::once(std::string_view voter, std::string_view id) const {
     return to_text(first_16(mac("once", {voter, id})));
+}
+
+// Every ballot needs a draw, also in a replay, and the short hash is far cheaper than an HMAC.
+std::uint64_t identity::draw(entry_number entry) const {
+    static_assert(sizeof(draw_key_) == crypto_shorthash_KEYBYTES);
+    const std::string text = std::to_string(entry);
+    std::array<unsigned char, crypto_shorthash_BYTES> bytes{};
+    crypto_shorthash(bytes.data(), reinterpret_cast<const unsigned char*>(text.data()), text.size(), draw_key_.data());
+    std::uint64_t number = 0;
+    for (const unsigned char byte : bytes) number = number << 8U | byte;
+    return number;
 }
 
 std::string to_text(const pseudonym& of) { return text_of(of); }

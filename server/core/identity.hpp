@@ -136,6 +136,9 @@ public:
     // guesses an id learns nothing.
     std::string once(std::string_view voter, std::string_view id) const;
 
+    // A random number for an entry, which is the same on every node and which only the server can predict.
+    std::uint64_t draw(entry_number entry) const;
+
     // As whom this voter's ballots on an item are cast: in a named vote as the participant.
     pseudonym voter_on(const item& of, std::string_view token) const {
         return of.ballots == secrecy::named ? participant(token) : voter(token, of.id);
@@ -148,6 +151,7 @@ private:
 
     workshop_keys keys_;
     std::shared_ptr<const keyed_hash> hash_;  // under keys_.secret
+    std::array<unsigned char, 16> draw_key_{};
 };
 
 }  // namespace sawt::core

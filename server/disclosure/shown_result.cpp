@@ -320,7 +320,8 @@ shown_result show(
     const terms_limit& when_closed = asks_for_reasons(it.plan) ? all_reasons : on_wall;
     // One term more than a message holds, so that with_best_terms always makes the last cut.
     const std::size_t leading = (is_being_sorted ? std::min(nameable.size(), while_open.terms) : when_closed.terms) + 1;
-    json result = leading_terms_json(counted.total, counted.cast, round.box->entitled(), it.plan.option_ids,
+    const electorate& entitled = counted.entitled ? *counted.entitled : round.box->entitled();
+    json result = leading_terms_json(counted.total, counted.cast, entitled, it.plan.option_ids,
         to == extent::message ? leading : counted.total.terms.size());
     if (round.stacks.is_sorted())
         result["topics"] = topics_json(it.plan, round, counted.total, merged ? merged->total : counted.total);
@@ -377,11 +378,8 @@ shown_result show(
 
 result_finder counting_at_once(const workshop& of) {
     return [&of](const item_state& it, const vote_round& round, picture which) {
-        if (which == picture::next_step) return std::shared_ptr<const shown_result>();
-        const bool holds = of.frozen() != nullptr && of.stage().item == it.plan.id && of.stage().round == round.number;
-        const bool is_frozen = which == picture::frozen || (which == picture::in_steps && holds);
         return std::make_shared<const shown_result>(
-            show(of, it, round, is_frozen ? count(*of.frozen()) : of.count(it, round)));
+            show(of, it, round, which == picture::frozen ? count(*of.frozen()) : of.count(it, round)));
     };
 }
 

@@ -8,21 +8,21 @@
 #include <memory>
 #include <string>
 #include <string_view>
-#include <algorithm>
 
 namespace sawt::disclosure {
 
 // Each is JSON text, ready to stand in a message.
 struct shown_result {
-    std::uint64_t ballots = 0;
-    std::string result;        // R of the protocol
-    std::string brief;         // the same as phones get it, where it is more than a hall's air can carry; else ""
-    std::string groups;        // [G, …], or "" where the workshop has no groups
-    std::string explained;     // or "" where there is nothing to say
-    std::string sheet;         // the lines of options and the tables behind them
-    std::string lines;         // the same without tables, or "" where the scores say it all
-    bool is_too_long = false;  // for any tally, however it is cut
-    std::string tag;           // of a closed round that no tally has room for: it changes when any of the above does
+    std::uint64_t ballots = 0;  // including those that a live result holds back
+    std::uint64_t needs = 0;    // ballots until such a result next moves; 0 if it holds none back
+    std::string result;         // R of the protocol
+    std::string brief;          // the same as phones get it, where it is more than a hall's air can carry; else ""
+    std::string groups;         // [G, …], or "" where the workshop has no groups
+    std::string explained;      // or "" where there is nothing to say
+    std::string sheet;          // the lines of options and the tables behind them
+    std::string lines;          // the same without tables, or "" where the scores say it all
+    bool is_too_long = false;   // for any tally, however it is cut
+    std::string tag;            // of a closed round that no tally has room for: it changes when any of the above does
 
     // For the staff alone: how many people gave each option points. "" unless the vote is closed and has no weights.
     std::string supporters;
@@ -56,27 +56,14 @@ struct projected_details {
 // What phones get of `whole`, with those details as far as a tally has room for them.
 shown_result for_phones(const shown_result& whole, const projected_details& details);
 
-// Which result of a round is asked for: the newest; that of the freeze; or, for the hall and whoever has no key, one
-// that moves in steps in which no single ballot can be followed. `next_step` gives only `ballots`: how many there must
-// be for `in_steps` to change, or null if more ballots would not change it.
-enum class picture : std::uint8_t { newest, frozen, in_steps, next_step };
-
-// The number of ballots in one step of `in_steps`. A median that moved with each answer would reveal it.
-inline std::uint64_t batch_size(const workshop& of, const item& vote) {
-    const std::uint64_t limit = of.plan().rules.group_limit, wanted = vote.batch ? *vote.batch : limit;
-    return asks_for_number(vote) ? std::max(wanted, limit) : wanted;
-}
-
-// How many of these ballots fill batches. Four blanks and one answer would move a median by that one answer.
-inline std::uint64_t batched_ballots(const item& vote, const turnout& cast) {
-    return asks_for_number(vote) ? cast.counted() : cast.ballots;
-}
+// Which result of a round is asked for: the newest, or that of the freeze.
+enum class picture : std::uint8_t { newest, frozen };
 
 // Where views get the results of a round from. Null: there is none yet.
 using result_finder =
     std::function<std::shared_ptr<const shown_result>(const item_state& it, const vote_round& round, picture which)>;
 
-// Counts whenever it is asked.
+// Counts all ballots whenever it is asked, also of an open round. It is for readers who have the log.
 result_finder counting_at_once(const workshop& of);
 
 }  // namespace sawt::disclosure

@@ -13,13 +13,6 @@ namespace sawt::disclosure {
 
 namespace {
 
-// The room sees who votes when, so the projector moves in batches as the phones do. Written responses are the
-// exception: a text is one person's in any batch, and is written to be read.
-bool sees_batches(const workshop& state, const item& vote, audience who) {
-    if (who != audience::projector) return !is_staff(who);
-    return batch_size(state, vote) > 1 && !vote.options.empty() && !is_by_tables(vote);
-}
-
 // The projector shows no result during a survey.
 bool is_projected(const workshop& state, const item_state& it, const vote_round& round) {
     const stage_state& stage = state.stage();
@@ -109,8 +102,9 @@ std::map<std::string, std::uint64_t> visible_round::projects_voted_on() const {
 
 bool visible_round::shows_results() const { return sees_results(who_, *item_, *round_); }
 
-std::shared_ptr<const shown_result> visible_round::find_result(const result_finder& results, picture which) const {
-    const auto whole = results(*item_, *round_, which);
+std::shared_ptr<const shown_result> visible_round::find_result(const result_finder& results) const {
+    const bool frozen = !is_staff(who_) && is_frozen(*state_, *item_, *round_);
+    const auto whole = results(*item_, *round_, frozen ? picture::frozen : picture::newest);
     return whole != nullptr && whole->for_public != nullptr && !is_staff(who_) ? whole->for_public : whole;
 }
 
@@ -121,19 +115,13 @@ visible_tally visible_round::tally(const result_finder& results) const {
     if (!is_participant(who_)) tally.by_channel = round_->by_channel();
     if (!shows_results()) return tally;
     const bool frozen = is_frozen(*state_, *item_, *round_);
-    const std::uint64_t at_freeze = frozen ? state_->frozen()->box.cast().ballots : 0;
-    if (frozen) tally.since_freeze = cast - at_freeze;
-    const bool in_batches = sees_batches(*state_, item_->plan, who_);
-    const picture unbatched = frozen && !is_staff(who_) ? picture::frozen : picture::newest;
-    auto shown = find_result(results, in_batches ? picture::in_steps : unbatched);
-    // A result that was counted a moment ago comes with its own number of ballots. With batches, the number is current.
-    if (shown != nullptr && !in_batches) tally.ballots = shown->ballots;
-    if (frozen && in_batches && is_screen(who_)) tally.ballots = at_freeze;
-    // Without `batch`, phones get a tally only with each batch, so a countdown sent in between would go stale.
-    if (in_batches && !frozen && (is_screen(who_) || item_->plan.batch || shown == nullptr))
-        if (const auto next = results(*item_, *round_, picture::next_step); next && next->ballots > cast)
-            tally.needs = next->ballots - cast;
+    if (frozen) tally.since_freeze = cast - state_->frozen()->box.cast().ballots;
+    auto shown = find_result(results);
+    if (frozen && !is_staff(who_)) tally.ballots = state_->frozen()->box.cast().ballots;
     if (shown == nullptr) return tally;
+    // A result that was counted a moment ago comes with its own number of ballots.
+    tally.ballots = shown->ballots;
+    if (shown->needs > 0) tally.needs = shown->needs;
     if (const vote_round* earlier = comparable_round(*item_, *round_, shown->ballots);
         earlier != nullptr && !is_participant(who_) && sees_results(who_, *item_, *earlier))
         tally.compared_round = earlier->number;
@@ -147,7 +135,7 @@ visible_tally visible_round::tally(const result_finder& results) const {
 
 std::optional<visible_result> visible_round::listed_result(const result_finder& results) const {
     if (!shows_results()) return std::nullopt;
-    auto shown = find_result(results, is_staff(who_) ? picture::newest : picture::in_steps);
+    auto shown = find_result(results);
     if (shown == nullptr) return std::nullopt;
     const bool with_groups = is_staff(who_) || are_groups_public(*state_, item_->plan, *round_);
     return visible_result(std::move(shown), who_, with_groups);

@@ -50,7 +50,7 @@ struct visible_tally {
     std::uint64_t ballots = 0;
     std::optional<channels> by_channel;
     std::optional<std::uint64_t> since_freeze;  // ballots that the result does not include
-    std::optional<std::uint64_t> needs;         // more ballots until the next batch is shown
+    std::optional<std::uint64_t> needs;         // more ballots until a result that holds some back next moves
     std::optional<visible_result> result;
     std::optional<round_number> compared_round{};  // the earlier round that may be drawn beside the result
 };
@@ -105,7 +105,7 @@ public:
     // For organisers alone: the wordings that were edited after people had voted.
     std::vector<std::pair<std::string, std::string>> edited_wordings() const;
 
-    bool was_reopened() const { return !is_participant(who_) && round_->was_reopened; }
+    bool was_reopened() const { return round_->was_reopened; }
 
     // How many ideas were copied from flip charts, hidden ones included.
     std::uint64_t flip_chart_ideas() const;
@@ -121,7 +121,7 @@ private:
     visible_round(const workshop& state, const item_state& it, const vote_round& round, audience who)
         : state_(&state), item_(&it), round_(&round), who_(who) {}
 
-    std::shared_ptr<const shown_result> find_result(const result_finder& results, picture which) const;
+    std::shared_ptr<const shown_result> find_result(const result_finder& results) const;
 
     const workshop* state_;
     const item_state* item_;

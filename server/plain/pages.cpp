@@ -61,12 +61,14 @@ json as_edited(const json& vote, const json& mine) {
     return ballot;
 }
 
-// The same rule as showsEachBallot in web/shared/batches.js.
-bool shows_each_ballot(const json& workshop, const json& vote) {
-    const std::int64_t limit = whole_at(workshop, "group_limit", 1);
-    const bool is_batched = whole_at(vote, "batch", limit) > 1 || (form_of(vote) == "number" && limit > 1);
-    return at(vote, "revealed") == true && text_at(vote, "secrecy") == "pseudonymous" && form_of(vote) != "sheets" &&
-        (!is_batched || form_of(vote) == "texts");
+// The same rule as privacyNotice in web/phone/privacy_notice.js.
+std::optional<saying> privacy_notice(const json& vote) {
+    if (text_at(vote, "secrecy") != "pseudonymous" || form_of(vote) == "sheets") return std::nullopt;
+    const json& rounds = at(vote, "rounds");
+    const bool is_written = form_of(vote) == "texts";
+    if (is_written && at(vote, "revealed") == true) return saying(words::shown_without_name);
+    if (!is_written && !rounds.empty() && at(rounds.back(), "reopened") == true) return saying(words::reopened_notice);
+    return std::nullopt;
 }
 
 }  // namespace
@@ -216,7 +218,7 @@ page pages::paper(const json& vote, const fields& entered, const std::string& no
                 say_(words::name_label) +
                     tag("input",
                         {{"type", "text"}, {"name", "name"}, {"value", field(entered, "name")}, {"maxlength", "80"}}));
-    if (shows_each_ballot(workshop(), vote)) form += paragraph("soft", say_(words::live_notice));
+    if (const auto privacy = privacy_notice(vote)) form += paragraph("soft", say_(*privacy));
     if (changes) form += paragraph("kept", said(vote, words::changing));
     form += paragraph("rule", rule_of(say_, vote)) +
         paper_of(say_, vote, entered, key_, whole_at(welcome_, "now"), here_.images());

@@ -79,19 +79,17 @@ void broadcaster::tell_tally(const std::string& item, round_number number, bool 
     const vote_round* round = it == nullptr ? nullptr : it->round(number);
     if (round == nullptr) return;
     if (is_by_tables(it->plan)) tell_projects(item, number);
-    // Also while nobody without a key may look: a step cannot be made up for later.
-    const auto step = disclosure::sees_results(disclosure::audience::facilitator, *it, *round)
-        ? counts_.find_in_steps(*it, *round)
+    const bool frozen = disclosure::is_frozen(state_, *it, *round);
+    const auto shown = disclosure::sees_results(disclosure::audience::voter, *it, *round)
+        ? counts_.find(*it, *round, frozen)
         : nullptr;
-    const bool has_stepped = std::exchange(steps_told_[{item, number}], step) != step;
-    const auto next = it->plan.batch || step == nullptr ? counts_.next_step(*it, *round) : std::nullopt;
-    const std::uint64_t needs = next && *next > round->ballots_told() ? *next - round->ballots_told() : 0;
-    const bool counts_down = std::exchange(needs_told_[{item, number}], needs) != needs;
+    const auto told = std::exchange(results_told_[{item, number}], shown);
+    const bool is_news =
+        shown != nullptr && shown != told && !(frozen && told != nullptr && told->result == shown->result);
     for (const role to : all_roles) {
         const auto visible = visible_to(to).find(item, number);
         if (!visible || to == role::assistant) continue;
-        if (to == role::voter && !view_changed && !((has_stepped || counts_down) && visible->shows_results()))
-            continue;  // it would say nothing new
+        if (to == role::voter && !view_changed && !is_news) continue;
         auto text = std::make_shared<const std::string>(core::tally_view(*visible, find_results_));
         if (to == role::voter && !view_changed && round->status == item_status::open)
             out_.broadcast_live_tally(item, subject_of(item, number), std::move(text));
@@ -197,7 +195,7 @@ void broadcaster::note_full(core::full_house found, std::int64_t now_ms) {
 
 void broadcaster::tick(std::int64_t now_ms) {
     newest_moved_ = {};
-    for (const count_key& due : counts_.steps_due(now_ms)) moved_.emplace(due.item, due.round);
+    for (const count_key& due : counts_.counts_due(now_ms)) moved_.emplace(due.item, due.round);
     for (const auto& [item, round] : std::exchange(moved_, {})) tell_tally(item, round, false);
     const std::int64_t since = now_ms - room_looked_ms_;
     const bool is_time = std::ranges::any_of(rooms_told_, [&](const told_room& one) { return now_ms >= one.beat_ms; });

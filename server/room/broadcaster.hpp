@@ -58,8 +58,7 @@ private:
     room_port& out_;
     entry_number pictured_ = 0;                            // of the stage that was told last
     std::map<core::round_id, std::int64_t> last_ballots_;  // when the newest one of a round came
-    std::map<core::round_id, std::shared_ptr<const disclosure::shown_result>> steps_told_;  // to phones, last
-    std::map<core::round_id, std::uint64_t> needs_told_;  // votes needed for the next step, as phones last heard
+    std::map<core::round_id, std::shared_ptr<const disclosure::shown_result>> results_told_;  // to phones, last
 
     std::pair<std::string, round_number> newest_moved_;  // since the last tick; it is in the set below
     std::set<std::pair<std::string, round_number>> moved_;

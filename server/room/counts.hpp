@@ -5,7 +5,7 @@
 #pragma once
 
 #include "server/disclosure/shown_result.hpp"
-#include "server/room/latecomers.hpp"
+#include "server/room/ballot_pool.hpp"
 
 #include <compare>
 #include <map>
@@ -37,33 +37,18 @@ public:
     // before its next count grows likewise, so that few receipts ever wait for it.
     static constexpr std::int64_t unpaused_terms_max = 1000, terms_per_pause_ms = 10, pause_ms_max = 5000;
 
-    counts(const workshop& of, room_port& out) : of_(of), out_(out) {}
+    counts(const workshop& of, const ballot_pool& pool, room_port& out) : of_(of), pool_(pool), out_(out) {}
 
-    // Null while nothing has been counted yet.
+    // The ballots that the pool has released. Null while nothing has been counted yet, or only the turnout is shown.
     std::shared_ptr<const disclosure::shown_result> find(const item_state& it, const vote_round& round, bool frozen);
 
-    // For the wall, and whoever has no key. While people vote it moves in steps of as many ballots as the vote's batch
-    // size, and stays a step behind: neither two of these results nor the last one and the final one differ by less.
-    // Null until there are two steps, and until the close where groups have weights and the vote has no `batch`.
-    std::shared_ptr<const disclosure::shown_result> find_in_steps(const item_state& it, const vote_round& round);
-
-    // The number of ballots at which that result changes next; nothing if more ballots would not change it.
-    std::optional<std::uint64_t> next_step(const item_state& it, const vote_round& round) const;
-
-    // Whichever of these a view asks for.
-    std::shared_ptr<const disclosure::shown_result> find(
-        const item_state& it, const vote_round& round, disclosure::picture which);
-
-    // A voter's first ballot in a round was counted. They joined at the entry `came`; 0 for who is no latecomer.
-    void note_voter(const applied& did, entry_number came, std::int64_t now_ms);
-
-    // The rounds whose step (latecomers.hpp) or next count has waited long enough now.
-    std::vector<count_key> steps_due(std::int64_t now_ms);
+    // The rounds whose next count has waited long enough now.
+    std::vector<count_key> counts_due(std::int64_t now_ms);
     bool has_postponed_count() const;
 
-    // The steps for onlookers, who make nobody count: as it was last worked out, unless that was before this entry.
+    // For onlookers, who make nobody count: as it was last worked out, unless that was before this entry.
     std::shared_ptr<const disclosure::shown_result> find_told(
-        const item_state& it, const vote_round& round, entry_number since);
+        const item_state& it, const vote_round& round, bool frozen, entry_number since);
 
     // As of now; of a heavy round as of its last count, and null where there is none yet.
     std::shared_ptr<const disclosure::shown_result> find_now(const item_state& it, const vote_round& round);
@@ -74,15 +59,11 @@ public:
     // Groups stand together in another way from now on: what is kept was cut in the old one.
     void cut_anew();
 
-    // Something was hidden or shown again. That does not wait for the next batch, or for a slow count.
+    // Something was hidden or shown again. That does not wait for a slow count.
     void show_anew(const std::string& item);
 
     // Another vote has this id now, with other options perhaps: nothing that was or is being counted is of it.
     void forget(const std::string& item);
-
-    // A pile was withdrawn. No result that has papers is shown any more, but the next step needs as many ballots as
-    // before.
-    void forget_papers(const std::string& item);
 
     // What count() of the port came to. True when the round has moved since: it wants another count at the next tick.
     bool take(const count_key& of, round_result result, std::int64_t took_us);
@@ -93,17 +74,13 @@ private:
         std::uint64_t casts = 0;
         bool closed = false;
         std::shared_ptr<const round_votes> frozen;
-        std::uint64_t entered = 0;  // of the ballots: hands and papers, which fill no step because the staff know them
         friend bool operator==(const moment&, const moment&) = default;
     };
 
-    // A result for those without a key.
-    struct step {
-        std::shared_ptr<const disclosure::shown_result> shown;
-        std::shared_ptr<const round_result> counted;
-        std::uint64_t late = 0;    // of its ballots
-        std::uint64_t filled = 0;  // those that fill steps
-        bool has_entered = false;  // hands or papers
+    // What the pool kept out of a count.
+    struct held_back {
+        std::uint64_t ballots = 0;
+        std::uint64_t needs = 0;
     };
 
     struct known {
@@ -114,12 +91,8 @@ private:
         entry_number entry = 0;  // that it was made at, 0 where ballots are missing
         bool slow = false;
         std::optional<moment> asked;  // a count of that is under way
-        latecomers late;
-        std::uint64_t late_shown = 0, late_asked = 0;  // their ballots at those two moments
-        std::int64_t late_step_ms = 0;                 // from then on they fill a step
-        bool step_waits = false;
-        step told, next;
-        entry_number stepped = 0;  // when they were last looked after
+        held_back held, held_in_asked;
+        entry_number looked_at = 0;
         std::int64_t next_count_ms = 0;
         bool is_postponed = false;  // until then
     };
@@ -128,10 +101,9 @@ private:
     bool is_heavy(const item_state& it, const vote_round& round) const;
     void show(known& of, const item_state& it, const vote_round& round, std::shared_ptr<const round_result> counted);
     void count_here(known& of, const item_state& it, const vote_round& round, bool frozen);
-    static step step_of(const known& of, const item& vote, std::shared_ptr<const disclosure::shown_result> shown);
-    void step_if_full(known& of, const item& vote, std::uint64_t batch);
 
     const workshop& of_;
+    const ballot_pool& pool_;
     room_port& out_;
     std::map<count_key, known> known_;
     std::int64_t now_ms_ = 0;

@@ -217,7 +217,9 @@ void room::apply(const flight& what, const log::placed& place, std::int64_t now_
     const bool had_cards = state_.has_cards();
     const std::vector<act> late = admission_.leaving_out(place.what->what());
     const entry_number before = standing_before(place.what->what());
+    pool_.before(place.what->what());
     applied did = state_.apply(place.at.number, place.time, *place.what, place.at.leaf);
+    pool_.after(place.what->what(), did);
     secrets_.note_opening(did);
     if (done != nullptr && did.done) defer_sorting(*done, did);
     if (did.done || did.opened) last_act_ = place.at.number;
@@ -250,9 +252,6 @@ void room::apply(const flight& what, const log::placed& place, std::int64_t now_
         note_replaced(before, did, {place.at.number, place.time});
         const entry_number came = members_.note_ballot(what, did, place.at);
         if (came != 0) admission_.arrived().cast(place.at.number, came);
-        // Whoever is handed the tablet is in the hall.
-        if (const auto* cast = std::get_if<ballot_cast>(&place.what->what()); cast != nullptr && before == 0)
-            counts_.note_voter(did, cast->channel == "tablet" ? 0 : came, now_ms);
     }
     broadcaster_.note_entry(place.what->what(), did, now_ms);
     for (const act& one : late) pending_.propose(log::keyed(one), {}, whole_minute(now_ms / 1000));
@@ -269,8 +268,7 @@ void room::refresh_counts(const act& command, const applied& did, bool withdraws
     }
     // These effects depend on the command's members or its vote, so the table cannot declare them.
     const bool changes_groups = command.what == deed::update && is_by_tables(state_.find(command.item)->plan);
-    if (changes_groups) counts_.forget(command.item);
-    if (withdraws_papers) counts_.forget_papers(command.item);
+    if (changes_groups || withdraws_papers) counts_.forget(command.item);
     if (command.what == deed::annul && command.then == "replace")
         counts_.forget(state_.replacement_of(command.item)->plan.id);
 }
@@ -289,7 +287,6 @@ void room::publish_sorting(std::int64_t now_ms) {
         const vote_round* round = it == nullptr ? nullptr : it->round(id.second);
         if (round == nullptr) continue;
         if (round->status == item_status::open) {
-            if (disclosure::batch_size(state_, it->plan) > 1) sorted_batches_.add(id);
             welcomes_.after_count();
             broadcaster_.note_tally(id.first, id.second);
             continue;
@@ -305,11 +302,6 @@ void room::publish_sorting(std::int64_t now_ms) {
         last_act_ = state_.last();
         welcomes_.after_act();
         broadcaster_.tell_change(command, did, now_ms);
-    }
-    for (const core::round_id& id : sorted_batches_.take_due(now_ms)) {
-        counts_.show_anew(id.first);
-        welcomes_.after_count();
-        broadcaster_.note_tally(id.first, id.second);
     }
 }
 
@@ -347,7 +339,7 @@ std::string room::results(bool with_key) {
     bool is_counting = false;
     std::string results = core::results_view(
         visible_to(reader), [&](const item_state& it, const vote_round& round, disclosure::picture which) {
-            if (which == disclosure::picture::in_steps) return counts_.find_told(it, round, last_act_);
+            if (!with_key) return counts_.find_told(it, round, which == disclosure::picture::frozen, last_act_);
             auto shown = counts_.find_now(it, round);
             is_counting = is_counting || !counts_.is_current(it, round);
             return shown;
@@ -371,7 +363,7 @@ void room::counted(const count_key& of, round_result result, std::int64_t took_u
 }
 
 bool room::idle() const {
-    if (!sorted_.empty() || !sorted_batches_.empty() || counts_.has_postponed_count()) return false;
+    if (!sorted_.empty() || counts_.has_postponed_count()) return false;
     if (!members_.empty() || has_news() || !pending_.empty() || !secrets_.idle() || !admission_.idle()) return false;
     return std::none_of(
         state_.items().begin(), state_.items().end(), [](const auto& it) { return it->ends.has_value(); });

@@ -178,10 +178,11 @@ private:
     workshop state_;
     log_watch log_;
     entry_number last_act_ = 0;
-    counts counts_{state_, out_};
+    ballot_pool pool_{state_, who_is_who_};
+    counts counts_{state_, pool_, out_};
     const disclosure::result_finder find_results_ = [this](const item_state& it, const vote_round& round,
                                                         disclosure::picture which) {
-        return counts_.find(it, round, which);
+        return counts_.find(it, round, which == disclosure::picture::frozen);
     };
     welcomes welcomes_{state_, find_results_};
 
@@ -192,8 +193,7 @@ private:
     card_claims claims_{state_, who_is_who_, log_, pending_, members_};
     question_feed questions_{state_, who_is_who_, members_, out_};
     board_feed boards_{state_, members_, out_};
-    paced_rounds sorted_{1000};          // whose tallies lack the newest sorting
-    paced_rounds sorted_batches_{5000};  // the same for the batched results of open rounds, which phones get
+    paced_rounds sorted_{1000};  // whose tallies lack the newest sorting
     ballot_keys ballot_keys_{state_};
     secret_rounds secrets_{state_, who_is_who_, pending_, members_, ballot_keys_, out_};
     broadcaster broadcaster_{state_, counts_, find_results_, members_, admission_.arrived(), ballot_keys_, out_};

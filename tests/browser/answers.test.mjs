@@ -269,11 +269,12 @@ describe('the log proves itself', () => {
     writeFileSync(file, log);
     writeFileSync(join(server.folder, 'kept'), note);
     assert.equal(verify(['--key', key, '--checkpoint', join(server.folder, 'kept')]), 0);
-    const [wall, again] = [await server.results(), JSON.parse(runCommand(['verify', file, '--json']).stdout).results];
-    assert.deepEqual(again, wall);
     writeFileSync(file, log.replace('"type":"open"', '"type":"hide"'));
     assert.equal(verify([]), 1);
     await facilitator.act('close', { item: 'one' });
+    writeFileSync(file, await server.log('jsonl'));
+    const [wall, again] = [await server.results(), JSON.parse(runCommand(['verify', file, '--json']).stdout).results];
+    assert.deepEqual(again, wall);
     facilitator.close();
     await server.kill();
     await server.restart();

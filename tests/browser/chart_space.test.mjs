@@ -43,7 +43,6 @@ const oneVote = (count, fields) => ({
       role: 'priorities',
       params: { dots: 5, cap: 3, seats: 2 },
       results: 'live',
-      batch: 1,
       options: idsUpTo(count).map((id, at) => ({ id, text: optionText(at + 1) })),
       ...fields,
     },
@@ -133,8 +132,7 @@ inEachEngine(
       };
       await desk.seesTextIn('[data-fact="connected"]', '2');
       await showsQuestionOnce('join');
-      for (const part of ['[data-pane="agenda"]', '[data-warning="live_small"]'])
-        assert.equal(await has(desk, part), false, part);
+      assert.equal(await has(desk, '[data-pane="agenda"]'), false);
       const stage = await Stage.open(context, running, { lang: 'en' });
       await stage.seesTextIn('.join-address', 'Join code');
       for (const { page } of [desk, stage]) assert.equal(await page.eval(() => document.body.translate), false);
@@ -195,11 +193,9 @@ inEachEngine(
         await stage.page.open('about:blank');
         await keepsBox('.wall-none');
         const people = await voters(t, running, [null, null]);
-        await keepsBox('[data-warning="live_small"]');
         await remote.act('lock');
         await keepsBox('[data-door="locked"]');
         await remote.act('unlock');
-        await desk.presses('keep-live');
         await remote.act('countdown', { item: 'v', seconds: 600, then: 'warn' });
         await keepsBox('.chip-time');
         await remote.act('paper', { item: 'v', mode: 'only' });
@@ -219,7 +215,7 @@ inEachEngine(
           all = idsUpTo(count),
           leaders = [all.at(-1), 'o2'];
         await remote.act('open', { item: 'v' });
-        await castAll(await voters(t, running, Array(6).fill(null)), { [leaders[0]]: 3, [leaders[1]]: 2 });
+        await castAll(await voters(t, running, Array(8).fill(null)), { [leaders[0]]: 3, [leaders[1]]: 2 });
         await waitFor(stage, '.row[data-count="18"]');
         await stage.seesTextIn('[data-fact="rules"]', RULES[lang]);
         await remote.act('show', { page: 1 });
@@ -248,12 +244,13 @@ inEachEngine(
         assert.equal(await has(stage, '[data-fact="rules"]'), false);
       });
 
-    test('the room sees the rules while the first batch is incomplete', async (t) => {
-      const running = await server(t, oneVote(4, { batch: 2 })),
+    test('the room sees the rules while the result waits for the close', async (t) => {
+      const running = await server(t, { ...oneVote(4), groups: [{ id: 'makers', name: 'Makers', weight: 2 }] }),
         stage = await Stage.open(await place.context(t), running, { lang: 'en' });
-      await voters(t, running, Array(6).fill(null));
+      await voters(t, running, Array(6).fill('makers'));
       await (await facilitator(t, running)).act('open', { item: 'v' });
-      await stage.seesTextIn('.standing', `${RULES.en} · Results appear after`);
+      await stage.seesTextIn('.standing', RULES.en);
+      await stage.seesTextIn('.standing', 'Results appear when voting closes');
     });
   },
   ['chromium'],

@@ -77,6 +77,8 @@ inEachEngine(
       await stage.sees('an invitation', () => !!document.querySelector('.invitation'));
       const counts = [1, 5, 0, 7, 3, 0, 0, 5, 0, 0, 6, 2];
       await cast((voter) => ({ approve: PRIORITIES.filter((_, at) => voter < counts[at]).map(({ id }) => id) }));
+      for (const command of ['close', 'open']) await desk.act(command, { item: 'v' }); // shows every ballot
+      await stage.shows({ status: 'open' });
       await stage.showsCounts(Object.fromEntries(PRIORITIES.map(({ id }, at) => [id, counts[at]])));
       const fits = async (what) => {
         const rows = await chartRows(stage);

@@ -7,7 +7,7 @@ import { test } from 'node:test';
 import { serverNow } from '../support/server_clock.mjs';
 import { until } from '../support/until.mjs';
 import { violations } from './room/axe.mjs';
-import { addsVote, editsItem, entersMode, saves, unfolds } from './room/editor.mjs';
+import { addsVote, editsItem, entersMode, saves } from './room/editor.mjs';
 import { savedAgenda, savesDialog } from './room/presenting.mjs';
 import { arrivesInConsole, backToStart, createFromTemplate, openStartPage, pressesOnRow } from './room/start_page.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
@@ -20,7 +20,7 @@ const seesPhase = (desk, phase) =>
 const progressOf = (desk) =>
   desk.page.eval(() =>
     [...document.querySelectorAll('[data-progress-of]')].map((row) =>
-      [...row.querySelectorAll('td')].map((cell) => Number(cell.textContent)),
+      [...row.querySelectorAll('td')].map((cell) => (cell.textContent === '–' ? null : Number(cell.textContent))),
     ),
   );
 
@@ -79,8 +79,8 @@ inEachEngine(
       hall[1].cast('obstacles', {});
       hall[0].cast('ideas', { words: ['A shared laboratory', 'Training', 'A yearly fair'] });
       const wanted = JSON.stringify([
-        [3, 0, 0],
-        [1, 1, 1],
+        [3, null, 0],
+        [2, null, 1],
         [1, 0, 2],
         [0, 0, 3],
       ]);
@@ -97,7 +97,7 @@ inEachEngine(
       await desk.presses('survey-end');
       await savesDialog(desk, 'survey-end-sure');
       await seesPhase(desk, 'ended');
-      assert.equal(JSON.stringify(await progressOf(desk)), wanted);
+      assert.equal(JSON.stringify(await progressOf(desk)), '[[3,0,0],[1,1,1],[1,0,2],[0,0,3]]');
 
       await desk.presses('survey-use');
       await desk.click('[data-use="ideas"]');
@@ -131,7 +131,6 @@ inEachEngine(
       );
       await desk.page.press('Escape');
       await entersMode(desk, 'prepare');
-      await unfolds(desk, 'results');
       await desk.click('[data-act="results-hidden"]');
       await saves(desk);
       await desk.click('[data-act="workshop"]');

@@ -93,7 +93,8 @@ inEachEngine('the desk', (place) => {
     t.after(() => voter.close());
     await desk.opens('one');
     await voter.cast('one', { choice: 'a' });
-    await stage.showsCounts({ a: 1, b: 0 });
+    await stage.showsTurnout(1, 2);
+    await stage.showsCounts({ a: 0, b: 0 }); // with cards, even the first ballot is held back
     assert.doesNotMatch(await stage.page.eval(() => document.querySelector('#scene').textContent), /[%٪]/);
     await desk.sees('one of two', () => /[1١]\D+[2٢]/.test(document.querySelector('.people-line').textContent));
     await desk.presses('close');

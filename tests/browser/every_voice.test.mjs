@@ -48,7 +48,7 @@ test('phones, a tablet and corrected hands are one tally, with one split, in eve
   await Promise.all([...phones, ...passed].map((voter) => voter.settled()));
   await hands('training', 3);
   await hands('lab', 12);
-  await byWire.act('close', { item: 'one' });
+  const { entry: closed } = await byWire.act('close', { item: 'one' });
 
   const wanted = {
     split: { phone: 4, hands: 15, tablet: 3 },
@@ -56,7 +56,8 @@ test('phones, a tablet and corrected hands are one tally, with one split, in eve
   };
   const tally = await byWire.connection.waitFor(
     "the desk's tally",
-    ({ type, item, ballots }) => type === 'tally' && item === 'one' && ballots === 22,
+    ({ type, item, entry, result }) =>
+      type === 'tally' && item === 'one' && entry >= closed && result?.turnout.ballots === 22,
   );
   assert.deepEqual({ split: tally.channels, scores: tally.result.scores }, wanted);
 

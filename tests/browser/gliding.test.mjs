@@ -47,7 +47,7 @@ inEachEngine(
       const agenda = rushAgenda();
       const running = await server(t, agenda);
       const byWire = await facilitator(t, running);
-      const crowd = await crowdOf(running, agenda, 3);
+      const crowd = await crowdOf(running, agenda, 2);
       atEnd(t, crowd.leave);
       const stage = await Stage.open(await place.context(t, { still: false }), running);
       const meter = await meterOf(stage.page);

@@ -156,6 +156,7 @@ inEachEngine('a phone and its link', (place) => {
       }
     }
     assert.equal(again.ballots('one'), 42, "the phones' two ballots and one of each of the crowd");
+    await (await facilitator(t, running)).act('close', { item: 'one' });
     const results = await running.results();
     assert.deepEqual(
       results.items.find(({ id }) => id === 'one').rounds[0].result.scores,

@@ -8,7 +8,7 @@ import { test } from 'node:test';
 import { poll } from '../support/agenda.mjs';
 import { top } from '../support/packages.mjs';
 import { until } from '../support/until.mjs';
-import { addsVote, entersMode, saves } from './room/editor.mjs';
+import { addsVote, entersMode } from './room/editor.mjs';
 import { Desk, Phone, Stage } from './room/people.mjs';
 import { chartRows, outside } from './room/pictures.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
@@ -64,7 +64,7 @@ inEachEngine(
       const agenda = sample(),
         item = Object.assign(
           agenda.items.find(({ id }) => id === 'priorities'),
-          { results: 'live', batch: 1 },
+          { results: 'live' },
         );
       const { running, desk, stage } = await openPages(t, agenda);
       const people = await voters(
@@ -76,9 +76,9 @@ inEachEngine(
       // The first option gets five ballots, which fill the scale of the open vote.
       for (const [at, voter] of people.entries()) {
         voter.cast('priorities', { points: { [item.options[at < 20 ? at % 10 : 0].id]: 3 } });
-        if (at === 0) await stage.sees('the first vote shows', () => !!document.querySelector('.row[data-count="3"]'));
+        if (at === 2) await stage.sees('the first vote shows', () => !!document.querySelector('.row[data-count="3"]'));
       }
-      await stage.sees('the last vote shows', () => !!document.querySelector('.row[data-count="15"]'));
+      await stage.showsTurnout(23, 23);
       await stage.seesLanguage('en');
       for (const lang of ['en', 'ar']) {
         if (lang === 'ar') await desk.closes();
@@ -105,26 +105,26 @@ inEachEngine(
       }
     });
 
-    test('a vote in batches tells projector and phone how many votes it needs', async (t) => {
+    test('the projector and the phone say why an anonymous chart lacks two ballots, until the close', async (t) => {
       const { running, desk, stage } = await openPages(t, workshop(ideas));
       const phone = await openPhone(t, running),
-        others = await voters(t, running, [null, null, null]);
-      const item = await addsVote(desk, { list: 'Which one?\nLab\nFair', results: 'batches' });
-      await desk.page.raw.fill('[data-field="batch"]', '2');
-      await saves(desk);
+        others = await voters(t, running, [null, null, null]),
+        screens = [stage, phone];
+      const item = await addsVote(desk, { list: 'Which one?\nLab\nFair' });
       await entersMode(desk, 'present');
       await desk.opens(item);
       await phone.votes({ choice: 'o1' });
-      for (const person of [stage, phone]) await reads(person, 'Results appear after 3 more votes');
+      for (const person of screens) await reads(person, 'To keep votes anonymous, the chart starts at 3 votes.');
       for (const [at, voter] of others.entries()) {
         voter.cast(item, { choice: 'o1' });
         await stage.showsTurnout(at + 2, 4);
+        await stage.showsCounts({ o1: at, o2: 0 });
       }
-      await stage.showsCounts({ o1: 2, o2: 0 });
-      for (const person of [stage, phone])
-        await reads(person, 'This chart shows 2 of 4 answers. Closing shows the rest.');
-      await voters(t, running, [null, null]);
-      for (const person of [stage, phone]) await reads(person, 'Next update after 2 more votes');
+      for (const person of screens) await reads(person, 'To keep votes anonymous, 2 are added at the close.');
+      await desk.closes();
+      await stage.showsCounts({ o1: 4, o2: 0 });
+      for (const person of screens)
+        await person.sees('the line is gone', () => !document.body.innerText.includes('To keep votes anonymous'));
     });
 
     test('a number without a unit has one error message, and Enter submits it', async (t) => {

@@ -48,9 +48,11 @@ inEachEngine(
           showsEveryBallot = () => stage.showsCounts(totalsOf(options, ballots));
         await phone.seesPaper();
         await phone.votes({ points: ballots[0] });
-        await showsEveryBallot();
+        await stage.seesTextIn('[data-held-back]', '3');
+        await stage.showsCounts(totalsOf(options, []));
         ballots.push(...(await castBallots(others)));
-        await showsEveryBallot();
+        await stage.showsTurnout(size, size);
+        await stage.sees('the bars have grown', () => !!document.querySelector('.row:not([data-count="0"])'));
         await desk.seesTextIn('[data-act="close"]', 'Everyone has voted');
         await clicksInSight(desk, 'close');
         await stage.shows({ view: 'closed' });

@@ -56,9 +56,10 @@ inEachEngine(
       await phone.seesPaper();
       const ballots = [{ o1: 3, o2: 2 }];
       await phone.votes({ points: ballots[0] });
-      await stage.showsCounts(totalsOf(options, ballots));
+      await stage.showsTurnout(1, size);
       ballots.push(...(await castBallots(others)));
-      await stage.showsCounts(totalsOf(options, ballots));
+      await stage.showsTurnout(size, size);
+      await stage.sees('the bars have grown', () => !!document.querySelector('.row:not([data-count="0"])'));
 
       await entersHeadCount(desk, size + 2);
       await entersHeadCount(desk, size);

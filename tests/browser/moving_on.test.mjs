@@ -9,7 +9,7 @@ import { settle } from './room/settle.mjs';
 import { errorsOf } from './room/skipped_checks.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
-const LIVE = { results: 'live', batch: 1 };
+const LIVE = { results: 'live' };
 
 const pressesMain = (desk, act) => desk.click(`.acts-main [data-act="${act}"]`);
 
@@ -24,7 +24,7 @@ inEachEngine('moving on', (place) => {
   test('closes a poll, unless the facilitator leaves it open or only looks back', async (t) => {
     const running = await server(
         t,
-        agendaOf([...'abcd'].map((id) => poll(id, { ...LIVE, title: `Poll ${id}`, decides: false }))),
+        agendaOf([...'abcd'].map((id) => poll(id, { ...LIVE, secrecy: 'named', title: `Poll ${id}`, decides: false }))),
       ),
       desk = await Desk.open(await place.context(t), running);
     await pressesMain(desk, 'open');

@@ -135,7 +135,7 @@ inEachEngine(
     });
 
     test('gets live tallies only while it shows them', async (t) => {
-      const running = await server(t, agendaOf([poll('one', { results: 'live', batch: 1 })])),
+      const running = await server(t, agendaOf([poll('one', { results: 'live' })])),
         desk = await facilitator(t, running),
         phone = new Phone(await (await place.context(t)).page()),
         counts = [];
@@ -164,15 +164,15 @@ inEachEngine(
       await anotherVotes(2);
       assert.deepEqual(counts, []);
       await phone.votes({ choice: 'a' });
-      await seesCount(3);
+      await seesCount(1); // two are held back
       await anotherVotes(4);
-      await seesCount(4);
+      await seesCount(2);
       await phone.takesUp();
       await anotherVotes(5);
       await anotherVotes(6);
       assert.equal(counts.at(-1), 4);
       await phone.presses('keep');
-      await seesCount(6);
+      await seesCount(4);
     });
 
     test('without storage says so before the vote, and follows the server when its clock is set', async (t) => {

@@ -207,8 +207,8 @@ inEachEngine(
           await applyView(phone, { width: 360, height: 640, percent, lang, theme: 'light' });
           assert.deepEqual(await faultsOf(phone.page, { least_options }), [], `${percent}%`);
           const [[, first_option]] = await boxesOf(phone),
-            lines = await boxesOf(phone, 'h1, .rule');
-          assert.equal(lines.length, 3);
+            lines = await boxesOf(phone, 'h1, .rule:not([hidden])');
+          assert.equal(lines.length, 2);
           assert.ok(lines[0][1] < 24, 'no bar is above the question');
           for (const [, y, , height] of lines) assert.ok(y >= 0 && height > 0 && y + height <= first_option);
           const header_paint = await phone.page.eval(
@@ -271,7 +271,6 @@ inEachEngine(
         assert.equal((await textOf(phone, '#head')).includes(QUESTION[lang]), false, lang);
         assert.equal(await textOf(phone, 'h1'), QUESTION[lang]);
       }
-      assert.equal(await textOf(phone, '[data-notice="live"]'), 'Live results can reveal your answer.');
     });
 
     test('is shown once after voting, and its only result has no position, tabs or list of names', async (t) => {
@@ -348,7 +347,7 @@ inEachEngine(
       await assertStill(phone, before);
     });
 
-    test('when a timer starts, which stays in view, or the line about live results comes', async (t) => {
+    test('when a timer starts, which stays in view', async (t) => {
       const { running, desk } = await openVote(t, 'dots'),
         phone = await phoneAt(place, t, running),
         before = await boxesOf(phone);
@@ -358,14 +357,24 @@ inEachEngine(
         () => document.querySelector('.dock [data-time]')?.offsetWidth > 0,
       );
       await assertStill(phone, before);
-      await desk.act('reveal', { item: 'dots' });
-      await phone.sees('the line is there', () => !document.querySelector('[data-notice="live"]').hidden);
-      await assertStill(phone, before);
       await phone.votes({ points: { lab: 1 } });
       await phone.sees(
         'the timer is in the header',
         () => document.querySelector('#head [data-time]')?.offsetWidth > 0,
       );
+    });
+
+    test('when the line about written answers comes', async (t) => {
+      const running = await server(t, { ...agendaWith(), groups: [], items: [itemOf('words')] }),
+        desk = await facilitator(t, running);
+      await desk.act('open', { item: 'words' });
+      const phone = await phoneAt(place, t, running),
+        fields = '[data-paper] input:not([hidden]), [data-paper] textarea',
+        before = await boxesOf(phone, fields);
+      assert.ok(before.length > 0);
+      await desk.act('reveal', { item: 'words' });
+      await phone.sees('the line is there', () => !document.querySelector('[data-notice="privacy"]').hidden);
+      await assertStill(phone, before, fields);
     });
 
     test('when the Arabic font arrives, which waits until the ballot has gone', async (t) => {

@@ -112,7 +112,6 @@ inEachEngine(
       const agenda = JSON.parse(readFileSync(join(top, 'server/agendas/hebron-sample.json'), 'utf8'));
       const priorities = agenda.items.find(({ id }) => id === 'priorities');
       assert.ok(priorities.options.length >= 10);
-      agenda.settings.group_limit = 1; // so that each ballot moves the wall
       const running = await server(t, agenda);
       const byWire = await facilitator(t, running);
       const people = await voters(
@@ -125,6 +124,7 @@ inEachEngine(
       const cast = async (points) => {
         people.forEach((voter, i) => voter.cast('priorities', { points: { [first]: points, [others[i]]: 1 } }));
         await Promise.all(people.map((voter) => voter.settled()));
+        for (const command of ['close', 'open']) await byWire.act(command, { item: 'priorities' }); // shows every ballot
         return {
           [first]: points * people.length,
           ...Object.fromEntries(others.map((id, i) => [id, i < people.length ? 1 : 0])),
@@ -275,10 +275,11 @@ inEachEngine(
       };
       await byWire.act('open', { item: 'plurality' });
       await vote(['lab', 'lab', 'design', 'training', 'export'], 1);
-      await stage.showsCounts({ lab: 2, design: 1, training: 1, export: 1 });
-      assert.deepEqual(await says(), { status: 'Voting is open', verdict: '', marked: 0, line: '3 required' });
+      await stage.showsTurnout(5, 5);
+      assert.deepEqual(await says(), { status: 'Voting is open', verdict: '', marked: 0, line: '' });
       await byWire.act('close', { item: 'plurality' });
       await stage.shows({ view: 'closed' });
+      await stage.showsCounts({ lab: 2, design: 1, training: 1, export: 1 });
       await decides();
       assert.deepEqual(await says(), {
         status: 'Final results',

@@ -194,7 +194,7 @@ inEachEngine(
         if (method.startsWith('pb_')) await desk.page.raw.fill('[data-field="budget"]', '150,000');
         await desk.page.raw.fill(QUESTION, `By ${method}?`);
         await seesInPreview(desk, `By ${method}?`);
-        await shows(method === 'sheets' ? '.tile' : '.chart [data-option]');
+        await shows({ sheets: '.tile', number: '.standing' }[method] ?? '.chart [data-option]');
         await saves(desk);
         const { method: saved, params } = await savedItem(running, id);
         assert.equal(saved, method);
@@ -313,8 +313,7 @@ inEachEngine(
     test('passes the accessibility checks on a laptop, a tablet and a phone, in both directions', async (t) => {
       const { desk } = await open(t);
       await editsItem(desk, 'points');
-      for (const setting of ['results', 'secrecy', 'timer', 'rules', 'source', 'order', 'note'])
-        await unfolds(desk, setting);
+      for (const setting of ['secrecy', 'timer', 'rules', 'source', 'order', 'note']) await unfolds(desk, setting);
       await desk.click(`${option(1)} [data-act="option-details"]`);
       for (const [width, height, lang] of [
         [1366, 768, 'en'],

@@ -135,7 +135,10 @@ inEachEngine(
       });
       const [red, blue] = logos.options.map(({ id }) => id);
       await phone.votes({ choice: blue });
-      await stage.showsCounts({ [red]: 0, [blue]: 1 });
+      for (const one of [voter, other]) one.cast(logos.id, { choice: blue });
+      await stage.showsCounts({ [red]: 0, [blue]: 1 }); // two are held back
+      await goesTo({ status: 'closed' });
+      await stage.showsCounts({ [red]: 0, [blue]: 3 });
       await showsPage(13);
       const { all, blank } = await stage.page.eval(() => window.frames_seen);
       assert.ok(all > 5, 'frames were looked at');

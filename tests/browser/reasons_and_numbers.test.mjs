@@ -93,8 +93,8 @@ inEachEngine('reasons and numbers', (place) => {
     await phone.fills('[data-field="number"]', '١٢');
     await phone.seesTextIn('[data-action="send"]', 'Submit: 12 employees');
     await phone.votes({});
-    await stage.seesTextIn('#scene', 'needs at least 5 answers');
-    await phone.seesTextIn('body', 'needs at least 5 answers');
+    await stage.seesTextIn('#scene', 'Results appear when voting closes');
+    await phone.seesTextIn('body', 'Results appear when voting closes');
     await cast(
       id,
       1,
@@ -113,9 +113,9 @@ inEachEngine('reasons and numbers', (place) => {
     await phone.seesPaper();
     await phone.fills('[data-field="number"]', '1998');
     await phone.votes({});
-    await stage.seesTextIn('#scene', 'needs at least 5 answers');
+    await stage.seesTextIn('#scene', 'Results appear when voting closes');
     await desk.seesTextIn('.now-head', 'needs at least 5 answers');
-    await phone.seesTextIn('body', 'No results yet');
+    await phone.seesTextIn('body', 'Results appear when voting closes');
     assert.doesNotMatch(await phone.page.eval(() => document.body.innerText), /No votes counted|at least 5/);
   });
 });

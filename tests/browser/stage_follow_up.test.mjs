@@ -29,9 +29,10 @@ async function twoGroups(t, place, texts, { opposed }) {
   await desk.act('show', { view: 'groups', page: 1 });
   const stage = await Stage.open(await place.context(t), running, { lang: 'en' });
   await stage.page.viewport(1280, 720);
-  await stage.shows({ view: 'groups' });
+  await stage.shows({ view: 'results' });
   assert.equal(await isShown(stage, '.common-ground'), false, 'not while the vote is open');
   await desk.act('close', { item: 'one' });
+  await stage.shows({ view: 'groups' });
   return { stage, desk };
 }
 

@@ -90,13 +90,13 @@ inEachEngine(
       await desk.seesTextIn('[data-part="vote-summary"]', 'Results hidden');
       await desk.click('[data-act="prepare-workshop"]');
       await arrivesInConsole(desk, running);
-      await desk.seesTextIn('.prepare [data-part="display-hint"]', 'This vote is weighted');
+      await desk.seesTextIn('.prepare [data-part="display-hint"]', 'Nobody sees the results until voting closes');
       const { languages, groups, items } = await agendaOf(running);
       assert.deepEqual(
         groups.map(({ name }) => name),
         ['Makers', 'Sellers'],
       );
-      assert.deepEqual([languages, items[0].results === 'live', items[0].batch], [['fr'], false, undefined]);
+      assert.deepEqual([languages, items[0].results === 'live'], [['fr'], false]);
     });
 
     test('duplicates, downloads and imports a workshop', async (t) => {

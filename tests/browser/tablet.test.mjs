@@ -67,6 +67,7 @@ inEachEngine('a tablet that goes round', (place) => {
     await tablet.marks({ choice: 'lab' });
     await tablet.send();
     await tablet.seesView('pass');
+    await desk.act('close', { item: 'one' });
     assert.deepEqual(
       await countsOf(running, 'one'),
       { lab: 3, design: 0, training: 0, export: 1 },
@@ -74,7 +75,6 @@ inEachEngine('a tablet that goes round', (place) => {
     );
     const { channels } = (await running.results()).items.find(({ id }) => id === 'one').rounds[0];
     assert.equal(channels.tablet, 4);
-    await desk.act('close', { item: 'one' });
     await next(tablet);
     await tablet.seesView('rest');
     await desk.act('open', { item: 'several' });
@@ -147,6 +147,7 @@ inEachEngine('a tablet that goes round', (place) => {
     );
     link.flow();
     await tablet.seesView('pass');
+    await (await facilitator(t, running)).act('close', { item: 'one' });
     assert.deepEqual(await countsOf(running, 'one'), { lab: 0, design: 1, training: 0, export: 0 });
   });
 });

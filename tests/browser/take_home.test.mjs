@@ -102,7 +102,8 @@ async function checkNumbers({ plan, running }) {
     const turnout = sheets.get('Turnout by group').filter((row) => row[0] === i + 1);
     assert.deepEqual(
       turnout.slice(0, -1).map((row) => [row[4], row[5]]),
-      cuts.map((cut) => [cut.ballots, check ? cut.voters : null]), // a group has no total while the vote is open
+      // While the vote is open, the projector has no groups, and a group has no total. Everyone votes in each vote.
+      (cuts ?? results.items[0].rounds[0].groups).map((cut) => [cut.ballots, check ? cut.voters : null]),
       `${id}: turnout by group`,
     );
     assert.equal(turnout.at(-1)[4], ballots);

@@ -73,7 +73,7 @@ inEachEngine(
       await agree();
     });
 
-    test('says why a live result waits, and the desk that a long one comes whole at the close', async (t) => {
+    test('leaves it to the desk to say that a long live result comes whole at the close', async (t) => {
       const options = Array.from({ length: 200 }, (_, at) => ({ id: `o${at}`, text: `Project number ${at + 1}` })),
         item = { id: 'one', kind: 'vote', title: 'Projects', method: 'score', params: { min: 1, max: 5 }, options },
         whole = { ...agenda(), settings: { group_limit: 2 }, items: [{ ...item, results: 'live' }] },
@@ -87,9 +87,7 @@ inEachEngine(
       await byWire.act('open', { item: 'one' });
       voter.cast('one', { scores: Object.fromEntries(options.map(({ id }, at) => [id, 1 + (at % 5)])) });
       await voter.settled();
-      await stage.sees('it waits', () =>
-        /Results appear when voting closes/.test(document.querySelector('.standing')?.textContent),
-      );
+      await stage.showsTurnout(1, 1);
       await desk.sees('it is short', () => !!document.querySelector('[data-part=untold]'));
       await byWire.act('close', { item: 'one' });
       await desk.sees('it is whole', () => !document.querySelector('[data-part=untold]'));

@@ -484,6 +484,16 @@ private:
         hall_.tick(now_ += 100);
     }
 
+    // A live result holds ballots back, and a count of the log does not.
+    static json without_open_results(const std::string& text) {
+        json results = json::parse(text);
+        for (json& vote : results["items"])
+            for (json& round : vote["rounds"])
+                for (const char* member : {"result", "sheet", "groups", "explained"})
+                    if (round["status"] == "open") round.erase(member);
+        return results;
+    }
+
     void take_home() {
         workshop again;
         exporting::chronicle all;
@@ -494,8 +504,11 @@ private:
             "a log that cannot be read");
         for (const log::stored_entry& one : lines) again.apply(std::get<entry>(read_entry(one.line)), one.leaf);
         for (const log::stored_entry& one : lines) print_new_type(one.line);
-        const json live = json::parse(hall_.results(true));
-        const json anew = json::parse(
+        room::room restarted(hall_.identities(), *this);
+        for (const log::stored_entry& one : lines) restarted.replay(std::get<entry>(read_entry(one.line)), one.leaf);
+        must(restarted.results(true) == hall_.results(true), "a restart changes the results");
+        const json live = without_open_results(hall_.results(true));
+        const json anew = without_open_results(
             core::results_view({again, disclosure::audience::organiser}, disclosure::counting_at_once(again)));
         if (live != anew) std::cerr << json::diff(live, anew).dump(1) << "\n";
         must(live == anew, "a second reader comes to other results");

@@ -125,7 +125,10 @@ export function compareTallies(auditor, { items }) {
   for (const { key, ballots, scores } of auditor.tallies()) {
     const [item, number] = key.split('/');
     const round = items.find(({ id }) => id === item)?.rounds.find((one) => one.round === Number(number));
-    const differs = Object.entries(scores).some(([option, score]) => round?.result.scores[option] !== score);
+    // The result of an open round holds ballots back. The audit of the log covers them.
+    const differs =
+      round?.status !== 'open' &&
+      Object.entries(scores).some(([option, score]) => round?.result.scores[option] !== score);
     if (round?.ballots !== ballots || differs)
       fail(`${key} has ${ballots} ballots ${JSON.stringify(scores)}; the program says ${JSON.stringify(round)}`);
   }

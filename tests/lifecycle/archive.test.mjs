@@ -111,5 +111,7 @@ test('deleting a workshop in the middle of a vote erases it and loses no ballot 
     (await running.workshops()).map(({ code }) => code),
     [running.code],
   );
+  const [vote] = (await running.results()).items;
+  await (await facilitator(t, running)).act('close', { item: vote.id });
   assert.equal((await running.results()).items[0].rounds[0].result.scores.b, 10);
 });

@@ -7,7 +7,7 @@ import { connect, Connection, Facilitator } from '../support/client.mjs';
 import { Server } from '../support/server.mjs';
 
 const options = ['a', 'b'].map((id) => ({ id, text: id }));
-const vote = (id) => ({ id, kind: 'vote', title: 'Sample', method: 'plurality', results: 'live', batch: 1, options });
+const vote = (id) => ({ id, kind: 'vote', title: 'Sample', method: 'plurality', results: 'live', options });
 const agenda = { sawt: 1, sample: true, title: 'Sample', languages: ['en'], items: [vote('v'), vote('w')] };
 
 const counting =
@@ -48,7 +48,7 @@ test('a phone gets the live tallies of the vote that it follows, the current one
   follower.send({ type: 'follow', item: 'v' });
   await caughtUp(follower);
   assert.deepEqual(
-    liveTallies(follower).map(({ result }) => result.scores.a),
+    liveTallies(follower).map(({ ballots }) => ballots),
     [2],
   );
   await castOne();

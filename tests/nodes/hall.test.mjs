@@ -244,10 +244,33 @@ describe('three nodes', () => {
     });
   });
 
+  test('hold the same ballots back from a live result, also one that has just started', async (t) => {
+    const options = Array.from({ length: 12 }, (_, i) => ({ id: `o${i}`, text: `Option ${i}` }));
+    await workshop({ options, results: 'live' });
+    const phones = await Promise.all([0, 1, 2, 0, 1, 2, 0, 1, 2].map((at) => voterAt(t, nodes[at])));
+    await (await deskAt(t, nodes[0])).act('open', 'one');
+    await Promise.all(phones.map((phone) => phone.hears('change', (change) => change.do === 'open')));
+    for (const [at, phone] of phones.entries()) await phone.cast('one', { choice: `o${at}` });
+    for (const [at, phone] of phones.entries()) await phone.cast('one', { choice: `o${9 + (at % 3)}` });
+    await nodes[2].end();
+    (await nodes[2].start()).ready.workshops = [nodes[0].workshop];
+    const results = [];
+    for (const node of nodes)
+      results.push(
+        await until('the node has every ballot', async () => {
+          const { result } = await round(node);
+          return result?.turnout.superseded === 9 && result;
+        }),
+      );
+    assert.equal(results[0].turnout.ballots, 7);
+    assert.deepEqual(results.slice(1), [results[0], results[0]]);
+  });
+
   test('give whoever has a key the whole result of a round that is counted aside, also one that has just started', async (t) => {
     await workshop({ options: Array.from({ length: 190 }, (_, i) => ({ id: `o${i}`, text: `Option ${i}` })) });
     await (await deskAt(t, nodes[0])).act('open', 'one');
     for (const node of nodes) await (await voterAt(t, node)).cast('one', { choice: 'o7' });
+    await (await deskAt(t, nodes[0])).act('close', 'one');
     await nodes[2].end();
     (await nodes[2].start()).ready.workshops = [nodes[0].workshop];
     assert.equal((await round(nodes[2])).result.scores.o7, 3);

@@ -30,7 +30,6 @@ if (!(Number.isInteger(large) && large > 0 && large <= 200_000 && seconds > 0 &&
 }
 
 const agenda = JSON.parse(readFileSync(new URL('../load/agendas/small_tally.json', import.meta.url), 'utf8'));
-agenda.items[0].batch = 1; // the projector is sent every ballot
 
 /** The clock that sawt-load uses. */
 const nowUs = () => Number(process.hrtime.bigint() / 1000n);
@@ -80,7 +79,8 @@ async function measure(phones) {
       projector = await guest({ after: (end) => cleanups.push(end) }, nodes.at(-1), hello);
     let shown = { ballots: 0, at_us: 0 };
     projector.socket.on('message', (text) => {
-      const ballots = JSON.parse(text).result?.turnout.ballots ?? 0;
+      const tally = JSON.parse(text),
+        ballots = tally.result ? tally.ballots : 0;
       if (ballots > shown.ballots) shown = { ballots, at_us: nowUs() };
     });
     const interval = watchInterval(nodes[0]);

@@ -299,16 +299,15 @@ test('the code is typed in any numerals; a long one is asked for, and guessing i
   assert.ok([404, 429].every((wanted) => guesses.some(({ status }) => status === wanted)));
 });
 
-test('a form warns that results are live only if the room sees each ballot arrive', async (t) => {
-  for (const [settings, warns] of [
-    [{ results: 'live', batch: 1 }, true],
-    [{ results: 'live', batch: 5 }, false],
-    [{ results: 'hidden', batch: 1 }, false],
-  ]) {
-    const whole = withVote(settings),
-      { running } = await hall(t, whole, whole.items[0].id);
-    assert.equal((await join(running)).text.includes('can reveal your answer'), warns);
-  }
+test('only the form of a reopened vote says that the result can reveal an answer', async (t) => {
+  const whole = withVote({ results: 'live' }),
+    item = whole.items[0].id,
+    { running, desk } = await hall(t, whole, item),
+    form = await join(running);
+  assert.doesNotMatch(form.text, /can reveal your answer/);
+  await form.send({ choice: 'lab' });
+  for (const command of ['close', 'open']) await desk.act(command, { item });
+  assert.match((await join(running)).text, /reopened, so the result can reveal your answer/);
 });
 
 test('a number without a unit has a labelled field', async (t) => {

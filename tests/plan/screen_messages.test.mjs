@@ -38,7 +38,7 @@ async function openVote(t, vote, more) {
 const says = (bodies, pattern) => bodies.forEach((body) => assert.match(visibleText(body), pattern));
 
 test('a phone’s turnout is never behind the chart beside it', async (t) => {
-  const day = await openVote(t, { results: 'live', batch: 1 });
+  const day = await openVote(t, { results: 'live' });
   await day.phoneVotes('a');
   for (const [voter, choice] of [...'aab'].entries()) await day.cast(voter, 'vote', { choice });
   const withTurnout = (turnout) => (state) => ({ ...state, room: { ...state.room, turnout } });
@@ -62,35 +62,41 @@ test('a notice of an unknown kind is on the phone, the projector and the console
   }, addNotice);
 });
 
-test('a live vote warns the voter, and a frozen chart says what it lacks', async (t) => {
-  const day = await openVote(t, { decides: false, results: 'live', batch: 1 });
-  await day.shows(({ phone }) => says([phone], /can reveal your answer/));
-  await day.cast(0, 'vote', { choice: 'a' });
+test('a frozen chart says what it lacks', async (t) => {
+  const day = await openVote(t, { decides: false, results: 'live' });
+  for (const voter of [0, 1, 2]) await day.cast(voter, 'vote', { choice: 'a' });
   await day.shows(({ projector }) => assert.ok(projector.querySelector('[data-option="a"][data-count="1"]')));
   await day.act('freeze');
   await day.phoneVotes('b');
   await day.shows(({ projector, phone }) => {
-    says([projector, phone], /This chart shows 1 of 2 answers\./);
+    says([projector, phone], /This chart shows 1 of 4 answers\./);
     assert.doesNotMatch(visibleText(phone), /My vote|Receipt/);
   });
   await day.act('thaw');
-  await day.shows(({ phone }) => says([phone], /My vote/));
+  await day.shows(({ projector, phone }) => says([projector, phone], /2 are added at the close/));
 });
 
-test('a chart that moves in batches says how many ballots it shows, until the close', async (t) => {
-  const day = await openVote(t, { decides: true, results: 'live' }, { settings: { group_limit: 5 } });
+test('a live chart says that it holds two ballots back, and marks my vote only at the close', async (t) => {
+  const day = await openVote(t, { decides: true, results: 'live' });
   await day.phoneVotes('a');
-  // Each wave ends where a batch fills, so the batches do not depend on when the server counts.
+  await day.shows((screens) => says(Object.values(screens), /the chart starts at 3 votes/));
   for (const voter of [0, 1, 2, 3]) await day.cast(voter, 'vote', { choice: 'a' });
-  await day.shows(({ projector }) => says([projector], /Voted: 5 of 10/));
-  for (const voter of [4, 5, 6, 7, 8]) await day.cast(voter, 'vote', { choice: 'a' });
-  await day.shows(({ projector, phone }) => {
-    says([projector, phone], /This chart shows 5 of 10 answers\. Closing shows the rest\./);
-    assert.equal(phone.querySelector('.figure [data-mine]'), null);
+  await day.shows((screens) => {
+    says(Object.values(screens), /2 are added at the close/);
+    says([screens.projector], /Voted: 5 of 10/);
+    assert.equal(screens.phone.querySelector('.figure [data-mine]'), null);
   });
   await day.act('close', { item: 'vote' });
-  await day.shows(({ projector, phone }) => {
-    for (const body of [projector, phone]) assert.doesNotMatch(visibleText(body), /This chart shows/);
-    assert.ok(phone.querySelector('.figure [data-mine]'), 'my vote is marked');
+  await day.shows((screens) => {
+    for (const body of Object.values(screens)) assert.doesNotMatch(visibleText(body), /To keep votes anonymous/);
+    assert.ok(screens.phone.querySelector('.figure [data-mine]'), 'my vote is marked');
   });
+});
+
+test('only the ballot of a reopened vote says that the result can reveal an answer', async (t) => {
+  const day = await openVote(t, { results: 'live' });
+  await day.shows(({ phone }) => assert.doesNotMatch(visibleText(phone), /can reveal your answer/));
+  await day.cast(0, 'vote', { choice: 'a' });
+  for (const command of ['close', 'open']) await day.act(command, { item: 'vote' });
+  await day.shows(({ phone }) => says([phone], /reopened, so the result can reveal your answer/));
 });

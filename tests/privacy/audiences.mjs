@@ -89,11 +89,17 @@ export class Audience {
    */
   async waitForCounts(world) {
     if (!this.#lines.get(world)?.asker) return;
-    const isCounted = ({ ballots, since = 0, result }) => !result || result.turnout.ballots === ballots - since,
+    const isCounted = ({ ballots, since = 0, result, record }) =>
+        !result ||
+        (ballots + since === record.ballots &&
+          (record.status === 'open' || since > 0 || result.turnout.ballots === ballots)),
       talliesNow = async () => {
-        const { tallies } = await this.say(world, this.#hello(world)),
-          pushed = this.#newest(world);
-        return tallies.flatMap((one) => [one, pushed.get(`tally ${one.item} ${one.round}`) ?? one]);
+        const { tallies, workshop } = await this.say(world, this.#hello(world)),
+          pushed = this.#newest(world),
+          recordOf = ({ item, round }) => workshop.items.find(({ id }) => id === item).rounds[round - 1];
+        return tallies
+          .flatMap((one) => [one, pushed.get(`tally ${one.item} ${one.round}`) ?? one])
+          .map((one) => ({ ...one, record: recordOf(one) }));
       };
     await until(`the ${this.name} has finished counts`, async () => (await talliesNow()).every(isCounted), {
       tell: talliesNow,

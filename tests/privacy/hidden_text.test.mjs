@@ -90,14 +90,14 @@ test('a title that quotes it changes on a phone at once', async (t) => {
   assert.equal((await verifiedItems(day)).later.title, '[…]');
 });
 
-test('a live result loses the text without waiting for its next batch', async (t) => {
+test('a live result loses the text without waiting for its next ballot', async (t) => {
   const day = await openWorkshop(t, [poll('first')], Array(8).fill({})),
     options = [
       { id: 'a', text: 'Insult', from: from('ideas', 'insult') },
       { id: 'b', text: 'Fair' },
     ];
   await hold(day, poll('ideas', { method: 'words', options: undefined }), { words: ['insult'] });
-  await day.act('add', { what: poll('live', { options, results: 'live', batch: 2 }) });
+  await day.act('add', { what: poll('live', { options, results: 'live' }) });
   await day.act('open', { item: 'live' });
   for (let voter = 0; voter < 8; voter += 1) {
     await day.cast(voter, 'live', { choice: 'a' });

@@ -13,57 +13,30 @@ import { agendaOf, poll } from '../support/agenda.mjs';
 import { connect, Facilitator } from '../support/client.mjs';
 import { call } from '../support/http.mjs';
 import { Server } from '../support/server.mjs';
-import { until } from '../support/until.mjs';
 import { holdVote } from '../workspaces/programme.mjs';
 
-const GROUP_LIMIT = 5;
 const ANSWERS = [14, 4000, 9, 3, 22, 31, 12, 18, 40, 7, 25, 11, 16, 28, 8, 35, 13];
 
-const counted = ({ result }) => result?.turnout.counted ?? 0;
-
-/** Casts the answers one at a time. @returns {Promise<any[][]>} after each, what the projector, a phone and the public route have */
-async function watch(t, answers) {
-  const question = { id: 'staff', kind: 'vote', title: 'Sample', method: 'number', results: 'live', batch: 1 },
+test('an open number question tells nobody more than its turnout', async (t) => {
+  const question = { id: 'staff', kind: 'vote', title: 'Sample', method: 'number', results: 'live' },
     server = await Server.start(agendaOf([{ ...question, options: [{ id: 'unit', text: 'employees' }] }]));
   t.after(() => server.stop());
   const desk = await Facilitator.open(server),
-    voters = await Promise.all(answers.map(() => connect(server))),
-    projector = await Facilitator.open(server, 'stage'),
-    seen = [];
-  await desk.act('open', { item: 'staff' });
-  for (const [at, number] of answers.entries()) {
-    await voters[at].cast('staff', { number });
-    if (number === undefined) continue; // phones are sent nothing for a blank
-    const isCurrent = ({ type, ballots }) => type === 'tally' && ballots === at + 1,
-      tallies = await Promise.all([projector.connection, voters[0]].map((line) => line.waitFor('a tally', isCurrent)));
-    // The route is cached for half a second.
-    const published = await until('the public results', async () => {
-      const [round] = JSON.parse(await server.get(`/api/workshops/${server.code}/results`)).items[0].rounds;
-      return counted(round) >= counted(tallies[0]) && round;
-    });
-    seen.push([...tallies, published].map(({ result, sheet, groups }) => ({ result, sheet, groups })));
+    voters = await Promise.all(ANSWERS.map(() => connect(server))),
+    projector = await Facilitator.open(server, 'stage');
+  const { entry } = await desk.act('open', { item: 'staff' });
+  for (const [at, number] of ANSWERS.entries()) await voters[at].cast('staff', { number });
+  for (const { connection } of [desk, projector])
+    await connection.waitFor('the turnout', ({ type, ballots }) => type === 'tally' && ballots === ANSWERS.length);
+  for (const { messages } of [desk.connection, projector.connection, voters[0]])
+    assert.deepEqual(
+      messages.filter((one) => one.type === 'tally' && one.entry >= entry && one.result),
+      [],
+    );
+  for (const key of [undefined, server.keys.organiser]) {
+    const [round] = JSON.parse(await server.get(`/api/workshops/${server.code}/results`, key)).items[0].rounds;
+    assert.deepEqual([round.status, round.result], ['open', undefined]);
   }
-  return seen;
-}
-
-test('live results move several answers at a time, and say nothing of the lowest and highest', async (t) => {
-  const other_extremes = ANSWERS.map((answer) => ({ 3: 1, 4000: 900 })[answer] ?? answer),
-    [seen, other] = await Promise.all([watch(t, ANSWERS), watch(t, other_extremes)]);
-  for (const audience of [0, 1, 2]) {
-    const [views, others] = [seen, other].map((all) => new Set(all.map((step) => JSON.stringify(step[audience])))),
-      sizes = new Set(seen.map((step) => counted(step[audience])));
-    assert.deepEqual([...sizes], [0, GROUP_LIMIT, 2 * GROUP_LIMIT]);
-    assert.deepEqual(views, others);
-    assert.match([...views].join(), /"median"/);
-    assert.doesNotMatch([...views].join(), /"mean"|"total"|"sensitive"/);
-  }
-});
-
-test('blank ballots fill no batch', async (t) => {
-  const blanks = Array(4).fill(undefined),
-    seen = await watch(t, [10, 20, 30, 40, 50, ...blanks, 37, 5, 6, 7, 8, 9, 1, 2, 3, 4, 11, 12]);
-  for (const audience of [0, 1, 2])
-    assert.deepEqual([...new Set(seen.map((step) => counted(step[audience])))], [0, 5, 10]);
 });
 
 /** A question that is closed and, unless `reveals` is false, revealed. */

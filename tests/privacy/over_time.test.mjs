@@ -25,59 +25,49 @@ const optionsOf = (ids) => ids.map((id) => ({ id, text: id }));
 const openProjector = ({ server }) => connect(server, { role: 'stage', key: server.keys.stage });
 
 // Each phone and each pile has an option of its own, so a result tells exactly which of them it has.
-forEachSeed(
-  'live results differ by whole batches of phones, whatever happens to papers and hands',
-  async (t, random) => {
-    const phones = Array.from({ length: 22 }, (_, at) => `phone${at}`),
-      spare_piles = Array.from({ length: 8 }, (_, at) => `pile${at}`),
-      vote = poll('v', { results: 'live', options: optionsOf([...phones, ...spare_piles, 'hands']) }),
-      day = await openWorkshop(t, [vote], Array(phones.length).fill({})),
-      projector = await openProjector(day),
-      piles = [],
-      views = [[]];
-    let [voted, hands] = [0, 0];
-    async function look({ entry }, is_final = false) {
-      const { result } = await projector.next(
-          (one) =>
-            one.type === 'tally' && one.entry >= entry && (!is_final || one.result?.turnout.ballots === one.ballots),
-        ),
-        counted = Object.keys(result?.scores ?? {}).filter((id) => result.scores[id] > 0),
-        view = counted.filter((id) => phones.includes(id));
-      for (const earlier of views) {
-        const difference = view.filter((id) => !earlier.includes(id));
-        assert.ok(difference.length === 0 || difference.length >= GROUP_LIMIT, `two results differ by ${difference}`);
-      }
-      for (const id of counted.filter((one) => one.startsWith('pile')))
-        assert.ok(
-          piles.some((one) => one.option === id),
-          `the withdrawn ${id} is still shown`,
-        );
-      views.push(view);
-    }
-    await day.act('open', { item: 'v' });
-    while (voted < phones.length) {
-      const step = random.of(['phone', 'phone', 'phone', 'phone', 'pile', 'withdraw', 'hands']);
-      if (step === 'pile' && spare_piles.length > 0) {
-        const option = spare_piles.pop(),
-          members = pileOf('v', Array(3 + random.below(5)).fill({ choice: option }));
-        piles.push({ option, pile: members.pile });
-        await look(await day.act('pile', members));
-      } else if (step === 'withdraw' && piles.length > 0 && voted < 14) {
-        const [{ pile }] = piles.splice(random.below(piles.length), 1);
-        await look(await day.act('pile', { item: 'v', pile, state: 'withdrawn' }));
-      } else if (step === 'hands') {
-        await look(await day.act('hands', { item: 'v', option: 'hands', count: (hands += 4) }));
-      } else {
-        await look(await day.cast(voted, 'v', { choice: phones[voted++] }));
-      }
-    }
-    assert.ok(
-      views.some((view) => view.length > 0),
-      'the result moves before the close',
+forEachSeed('a live result lacks two phones’ ballots, whatever happens to papers and hands', async (t, random) => {
+  const phones = Array.from({ length: 22 }, (_, at) => `phone${at}`),
+    spare_piles = Array.from({ length: 8 }, (_, at) => `pile${at}`),
+    vote = poll('v', { results: 'live', options: optionsOf([...phones, ...spare_piles, 'hands']) }),
+    day = await openWorkshop(t, [vote], Array(phones.length).fill({})),
+    projector = await openProjector(day),
+    piles = [];
+  let [voted, hands, earlier] = [0, 0, []];
+  async function look({ entry }, held = Math.min(voted, 2)) {
+    const cast = voted + hands + sum(piles.map(({ size }) => size)),
+      { result } = await projector.next(
+        (one) => one.type === 'tally' && one.entry >= entry && one.result?.turnout.ballots === cast - held,
+      ),
+      counted = Object.keys(result.scores).filter((id) => result.scores[id] > 0),
+      view = counted.filter((id) => phones.includes(id));
+    assert.equal(view.length, voted - held);
+    assert.deepEqual(
+      earlier.filter((id) => !view.includes(id)),
+      [],
     );
-    await look(await day.act('close', { item: 'v' }), true);
-  },
-);
+    assert.deepEqual(counted.filter((id) => id.startsWith('pile')).sort(), piles.map(({ option }) => option).sort());
+    earlier = view;
+  }
+  await day.act('open', { item: 'v' });
+  while (voted < phones.length) {
+    const step = random.of(['phone', 'phone', 'phone', 'phone', 'pile', 'withdraw', 'hands']);
+    if (step === 'pile' && spare_piles.length > 0) {
+      const option = spare_piles.pop(),
+        size = 3 + random.below(5),
+        members = pileOf('v', Array(size).fill({ choice: option }));
+      piles.push({ option, size, pile: members.pile });
+      await look(await day.act('pile', members));
+    } else if (step === 'withdraw' && piles.length > 0) {
+      const [{ pile }] = piles.splice(random.below(piles.length), 1);
+      await look(await day.act('pile', { item: 'v', pile, state: 'withdrawn' }));
+    } else if (step === 'hands') {
+      await look(await day.act('hands', { item: 'v', option: 'hands', count: (hands += 4) }));
+    } else {
+      await look(await day.cast(voted, 'v', { choice: phones[voted++] }));
+    }
+  }
+  await look(await day.act('close', { item: 'v' }), 0);
+});
 
 forEachSeed('a total that was withheld is never published, also not as a baseline', async (t, random) => {
   const answers = [...Array.from({ length: 11 }, () => 2000 + random.below(4000)), 9000 + random.below(9), 4_870_000],
@@ -100,8 +90,8 @@ forEachSeed('a total that was withheld is never published, also not as a baselin
   const roundIn = ({ items }) => items.find(({ id }) => id === item).rounds[0];
   async function look() {
     const { status, result } = roundIn(await readJson(server, 'results')),
-      { total } = result.stats.unit;
-    if (result.sensitive && !withheld.has(total) && !published.has(total)) {
+      total = result?.stats.unit.total;
+    if (result?.sensitive && !withheld.has(total) && !published.has(total)) {
       const indicator = { subject: 'strategy', indicator: `i${withheld.size}` };
       await record(server, { changes: changesOf(indicator, { name: 'Jobs', baseline: String(total) }) });
       withheld.add(total);

@@ -26,8 +26,7 @@ const HALVES = [PEOPLE.slice(0, 4), PEOPLE.slice(4)]; // by the order of joining
 const OPTIONS = ['lab', 'school', 'water'];
 const options = OPTIONS.map((id) => ({ id, text: `Sample ${id}` }));
 
-// Which ballots form a batch depends on timing, so each is shown at once. tests/room/batch_test.cpp covers batches.
-const vote = (id, method, more) => ({ id, kind: 'vote', title: `Sample ${id}`, method, batch: 1, ...more });
+const vote = (id, method, more) => ({ id, kind: 'vote', title: `Sample ${id}`, method, ...more });
 const slide = (speaker_note) => ({
   id: 'slide',
   kind: 'slide',
@@ -50,10 +49,10 @@ export const agendaOf = (has_cards) => ({
     vote('priorities', 'dots', { options, params: { dots: 3, seats: 1 }, decides: true }),
     vote('poll', 'plurality', { options, results: 'live' }),
     vote('ideas', 'words', { params: { max_words: 2 } }),
-    { ...vote('election', 'plurality', { options, secrecy: 'secret' }), batch: undefined },
+    vote('election', 'plurality', { options, secrecy: 'secret' }),
     {
       ...vote('reasons', 'words', { role: 'reasons', as: 'cards', secrecy: 'secret' }),
-      ...{ params: { reasons: { vote: 'priorities' } }, batch: undefined },
+      ...{ params: { reasons: { vote: 'priorities' } } },
     },
     vote('tables', 'sheets', { options: options.map(({ text }, at) => ({ id: String(at + 1), text })) }),
   ],

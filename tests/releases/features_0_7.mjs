@@ -262,7 +262,10 @@ async function admitsAssistant(workshop, key) {
  * @param {{imported?: boolean}} [options] a workshop file has no assistant's link
  */
 export async function assertPlanning(ready, recorded, { imported = false } = {}) {
-  assertContains(await contentOf(ready, recorded), recorded.content);
+  // A live result holds ballots back, so the open vote's count is compared after its close, below.
+  const expected = structuredClone(recorded.content);
+  expected.paper.votes.open = pick(expected.paper.votes.open, 'secrecy status paper piles');
+  assertContains(await contentOf(ready, recorded), expected);
 
   const [plan, paper] = [recorded.plan, recorded.paper].map((one) => ({ listen: ready.listen, ...one }));
   assert.equal(await admitsAssistant(plan, recorded.assistant_keys.valid), !imported);

@@ -221,6 +221,7 @@ TEST_CASE("a reissued card is not too late if nobody else has held it") {
     room.run({{"do", "reissue"}, {"card", 2}});
     CHECK(room.choose(room.claim(1, room.code(1, 2)), "b")["type"] == "receipt");
     CHECK(room.choose(room.claim(2, room.code(2, 2)), "b")["type"] == "receipt");
+    room.step("close");
     CHECK(room.round()["result"]["scores"] == json{{"a", 0}, {"b", 2}});
 }
 

@@ -1,5 +1,4 @@
-// Voters who are invented for the occasion fill nothing that is to hide a real one, and real latecomers are not kept
-// waiting.
+// Voters who are invented for the occasion do not make a small group large enough to be shown.
 #include "tests/room/bench.hpp"
 
 using namespace sawt;
@@ -9,62 +8,12 @@ using test::bench;
 
 namespace {
 
-struct live_vote : bench {
-    std::vector<member_id> there, just_before;
-    std::vector<int> told{0};  // what a stranger has read of option a, one after the other
-
-    explicit live_vote(int people, int in_last_minute = 0) {
-        for (int i = 0; i < people; ++i) there.push_back(voter());
-        flush();
-        if (in_last_minute > 0) now += 120'000;
-        for (int i = 0; i < in_last_minute; ++i) just_before.push_back(voter());
-        flush();
-        open();
-        acts(facilitator(), "reveal-1", R"("do":"reveal","item":"priorities")");
-        flush();
-    }
-
-    void votes(member_id who, const std::string& option) {
-        casts(who, "ballot-1", json{{"points", {{option, 1}}}}.dump());
-        flush();
-        count_all();
-        waits(100);
-    }
-
-    void waits(int ms) {
-        pass(ms);
-        const int score = json::parse(hall.results(false)).value("/items/0/rounds/0/result/scores/a"_json_pointer, 0);
-        if (score != told.back()) told.push_back(score);
-    }
-};
+bool has_groups_in_count(const bench& b) {
+    const item_state& vote = *b.hall.state().find("priorities");
+    return !b.hall.state().count(vote, vote.now()).groups.empty();
+}
 
 }  // namespace
-
-TEST_CASE("who puts invented voters around each real ballot reads none of them from the steps") {
-    live_vote b(21, GENERATE(0, 84));
-    b.count_takes_us = GENERATE(std::int64_t{1}, room::counts::slow_us + 1);
-    std::size_t invented = 0;
-    for (const member_id person : b.there) {
-        for (int i = 0; i < 4; ++i) b.votes(b.just_before.empty() ? b.voter() : b.just_before[invented++], "b");
-        b.votes(person, "a");
-    }
-    CHECK(b.told == std::vector{0, 5, 10, 15});
-}
-
-TEST_CASE("latecomers move the wall at once where hardly anybody was there before them") {
-    live_vote b(3);
-    for (int i = 0; i < 20; ++i) b.votes(b.voter(), "a");
-    CHECK(b.told == std::vector{0, 5, 10, 15});
-}
-
-TEST_CASE("a step of latecomers comes when its time is over, also where no ballot follows") {
-    live_vote b(12);
-    for (int steps = 0; steps < 3; ++steps) {
-        for (int i = 0; i < 20; ++i) b.votes(b.voter(), "a");
-        b.waits(room::latecomers::step_ms);
-    }
-    CHECK(b.told == std::vector{0, 20, 40});
-}
 
 TEST_CASE("newcomers of a minute lift no group of a hall that has gathered, at the first vote or the first lock") {
     bench b;
@@ -79,7 +28,7 @@ TEST_CASE("newcomers of a minute lift no group of a hall that has gathered, at t
     b.open();
     for (const member_id phone : phones) b.casts(phone, "ballot-1", R"({"points":{"a":1}})");
     b.flush();
-    CHECK(json::parse(b.hall.results(true))["items"][0]["rounds"][0].contains("groups") != has_gathered);
+    CHECK(has_groups_in_count(b) != has_gathered);
 }
 
 // A stranger brought four designers to the only one; the desk saw them come, locked the door, and so made them count.
@@ -102,7 +51,7 @@ TEST_CASE("newcomers of a minute lift no group when the door is locked") {
             b.acts(b.facilitator(), deed + std::to_string(b.now), R"("do":")" + deed + '"');
             b.flush();
         }
-        return json::parse(b.hall.results(true))["items"][0]["rounds"][0].contains("groups");
+        return has_groups_in_count(b);
     };
     CHECK_FALSE(stand_apart_after(0));
     CHECK_FALSE(stand_apart_after(59));

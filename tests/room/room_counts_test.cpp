@@ -102,56 +102,7 @@ TEST_CASE(
         b.hall.state().count(*b.hall.state().find("priorities"), b.hall.state().find("priorities")->now()), 1);
 }
 
-// A stranger asked for the results again and again, and had every single ballot with its moment.
-TEST_CASE("the wall and whoever has no key get live results in steps in which no single ballot can be followed") {
-    bench b;
-    const member_id desk = b.facilitator();
-    std::vector<member_id> phones;
-    for (int i = 0; i < 23; ++i) phones.push_back(b.voter());
-    b.acts(desk, "open-1-1", R"("do":"open","item":"priorities")");
-    b.acts(desk, "reveal-1", R"("do":"reveal","item":"priorities")");
-    b.flush();
-    const member_id wall = b.joins(R"({"type":"hello","role":"stage","key":"stage-key"})");
-    std::vector<int> told{0};
-    const auto look = [&] {
-        const json round = json::parse(b.hall.results(false))["items"][0]["rounds"][0];
-        const json tally = b.last(phones[0], "tally");
-        CHECK(tally.contains("result") == round.contains("result"));
-        CHECK(b.last(wall, "tally")["result"] == tally.value("result", json()));
-        CHECK(b.last(wall, "tally")["ballots"] == b.last(desk, "tally")["ballots"]);
-        if (!round.contains("result")) return;
-        const int score = round["result"]["scores"]["a"];
-        CHECK(tally["result"]["scores"]["a"] == score);
-        if (score != told.back()) told.push_back(score);
-    };
-    for (std::size_t i = 0; i < phones.size(); ++i) {
-        b.casts(phones[i], "ballot-" + std::to_string(i), R"({"points":{"a":1}})");
-        b.flush();
-        b.pass(100);
-        look();
-        CHECK(b.last(desk, "tally")["result"]["scores"]["a"] == i + 1);
-    }
-    // Who changes their mind five times is still one voter.
-    for (int i = 0; i < 5; ++i) {
-        b.casts(phones[0], "again-1-" + std::to_string(i), R"({"points":{"a":1}})");
-        b.flush();
-        b.pass(100);
-        look();
-    }
-    for (const std::string deed : {"freeze", "thaw"}) {
-        b.acts(desk, deed + "-1-1", R"("do":")" + deed + '"');
-        b.flush();
-        look();
-    }
-    CHECK(told.size() > 2);
-    b.acts(desk, "close-1-", R"("do":"close","item":"priorities")");
-    b.flush();
-    look();
-    CHECK(told.back() == 23);
-    for (std::size_t i = 1; i < told.size(); ++i) CHECK(told[i] - told[i - 1] >= 5);
-}
-
-TEST_CASE("no step tells one ballot by its group, nor by a count that was late for the close") {
+TEST_CASE("no live result tells one ballot by its group, nor by a count that was late for the close") {
     bench b;
     const member_id desk = b.facilitator();
     std::vector<member_id> phones;
@@ -170,7 +121,7 @@ TEST_CASE("no step tells one ballot by its group, nor by a count that was late f
     }
     b.acts(desk, "close-1-", R"("do":"close","item":"priorities")");
     b.flush();
-    CHECK(anybody_reads()["result"]["scores"]["a"] == 15);
+    CHECK(anybody_reads()["result"]["scores"]["a"] == 20);
     for (int i = 0; i < 2; ++i) b.count_all();
     CHECK(b.last(phones[0], "tally")["result"]["scores"]["a"] == 23);
     CHECK(anybody_reads()["groups"].size() == 2);
@@ -194,7 +145,7 @@ TEST_CASE("a count that was overtaken by a ballot and the close gives no verdict
     CHECK(b.last(desk, "tally")["result"]["scores"]["b"] == 1);
 }
 
-TEST_CASE("a word that is taken down leaves the step that phones have, and the next one") {
+TEST_CASE("a word that is taken down leaves the result that phones have, and the next ones") {
     bench b(
         R"({"items":[{"id":"priorities","kind":"vote","method":"words","results":"live","title":"T"}],"languages":["en"],"sawt":1,"title":"W"})");
     b.open();
@@ -207,11 +158,11 @@ TEST_CASE("a word that is taken down leaves the step that phones have, and the n
         }
         return b.last(phone, "tally")["result"]["scores"];
     };
-    CHECK(write(10) == json{{"insult", 5}, {"leather", 5}});
+    CHECK(write(10) == json{{"insult", 10}, {"leather", 10}});
     b.acts(b.facilitator(), "cover-11", R"("do":"cover","item":"priorities","word":"insult","text":"Rude")");
     b.flush();
-    CHECK(write(0) == json{{"leather", 5}});
-    CHECK(write(5) == json{{"leather", 10}});
+    CHECK(write(0) == json{{"leather", 10}});
+    CHECK(write(5) == json{{"leather", 15}});
 }
 
 TEST_CASE("a very large word cloud pauses between counts, but its last ballot and its close are counted") {
@@ -262,15 +213,21 @@ TEST_CASE("after a start even the first count of a heavy round is made elsewhere
     REQUIRE(b.elsewhere.size() == 1);
     CHECK(json::parse(b.hall.results(true))["counting"] == true);
     b.count_all();
-    CHECK(b.last(desk, "tally")["result"]["scores"]["a"] == 16);
+    CHECK(b.last(desk, "tally")["result"]["scores"]["a"] == 16 - room::ballot_pool::held_min);
     CHECK_FALSE(json::parse(b.hall.results(true)).contains("counting"));
 }
 
 // A group's voters once stayed as they were at the count: 30 live, and 55 in the recount.
 TEST_CASE("who comes after a slow count is in its numbers as in those of a recount") {
-    bench b;
+    json agenda = json::parse(test::plan);
+    agenda["items"][1]["secrecy"] = "named";  // only such a vote has groups while it is open
+    bench b(agenda.dump());
     std::vector<member_id> phones;
-    for (int i = 0; i < 10; ++i) phones.push_back(b.voter(i % 2 == 0 ? "tanneries" : "designers"));
+    for (int i = 0; i < 10; ++i) {
+        const char* group = i % 2 == 0 ? "tanneries" : "designers";
+        phones.push_back(
+            b.joins(json{{"type", "hello"}, {"role", "voter"}, {"group", group}, {"name", "Sample"}}.dump()));
+    }
     b.open();
     b.count_takes_us = room::counts::slow_us + 1;
     for (const member_id phone : phones) b.casts(phone, "ballot-1", R"({"points":{"a":1}})");
@@ -283,26 +240,6 @@ TEST_CASE("who comes after a slow count is in its numbers as in those of a recou
     const json recount = json::parse(core::results_view(
         b.hall.visible_to(disclosure::audience::organiser), disclosure::counting_at_once(b.hall.state())));
     CHECK(groups == recount["items"][0]["rounds"][0]["groups"]);
-}
-
-// Five ballots that weigh 5 1/2 have one designer among them, and the half stands at what she chose.
-TEST_CASE("a weighted vote has no steps, each of which would be another equation") {
-    json agenda = json::parse(test::plan);
-    agenda["groups"][0]["weight"] = "3/2";
-    agenda["items"][1]["results"] = "live";
-    bench b(agenda.dump());
-    b.open();
-    const member_id phone = b.voter();
-    for (int i = 0; i < 20; ++i) {
-        b.casts(b.voter(i % 5 == 0 ? "designers" : "tanneries"), "ballot-1", R"({"points":{"a":1}})");
-        b.flush();
-        b.pass(100);
-    }
-    for (const json& tally : b.got(phone, "tally")) CHECK_FALSE(tally.contains("result"));
-    CHECK_FALSE(json::parse(b.hall.results(false))["items"][0]["rounds"][0].contains("result"));
-    b.acts(b.facilitator(), "close-1-", R"("do":"close","item":"priorities")");
-    b.flush();
-    CHECK(b.last(phone, "tally")["result"]["scores"]["a"] == 22);
 }
 
 TEST_CASE("a slow count is not shown as that of another vote that has taken its id") {

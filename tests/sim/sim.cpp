@@ -236,6 +236,11 @@ private:
         const room::frame tally = at.at_desks["v/" + std::to_string(round.number)];
         if (tally == nullptr || choices.empty() || (round.is_sealed && round.status == item_status::open)) return;
         const std::string scores = tally->substr(std::min(tally->find("\"scores\""), tally->size()));
+        if (round.status == item_status::open) {  // it holds ballots back, and each node must hold the same ones
+            const std::string shown = value_in(scores, "a") + " " + value_in(scores, "b");
+            if (live_scores_.empty()) live_scores_ = shown;
+            return must(shown == live_scores_, "two nodes show different live results");
+        }
         for (const char* option : {"a", "b"})
             must(value_in(scores, option) ==
                     std::to_string(
@@ -247,6 +252,7 @@ private:
     std::vector<std::unique_ptr<node>> nodes_;
     std::array<person, 5> people_;  // the desk first
     std::uint64_t made_ = 0;
+    std::string live_scores_;
     std::map<std::string, std::string> choices_;  // by id
     std::vector<told> receipts_;
     std::set<std::string> refused_;

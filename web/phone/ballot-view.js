@@ -1,8 +1,8 @@
 // A ballot as far as it needs no network: the question, the rule in words, the paper, and the dock at the thumb. The console's preview shows
 // it alone; on a phone, vote-view.js adds sending and the slip.
 
-import { showsEachBallot } from '../shared/batches.js';
 import { el, setAttr, setShown, setText } from '../shared/dom.js';
+import { privacyNotice } from './privacy_notice.js';
 import { createDock } from './dock.js';
 import { seedOf } from './order.js';
 import { createQuestion } from './paper.js';
@@ -22,8 +22,8 @@ export function createBallotView(context, item) {
   const question = createQuestion(i18n),
     round = el('strong', { class: 'round small soft' }),
     rule = el('p', { class: 'rule' }),
-    live = el('p', { class: 'rule', 'data-notice': 'live' }),
-    rules = el('div', { class: 'rules' }, rule, live),
+    privacy = el('p', { class: 'rule', 'data-notice': 'privacy' }),
+    rules = el('div', { class: 'rules' }, rule, privacy),
     place = el('div', { class: 'stack' }),
     dock = createDock(i18n);
   const root = el(
@@ -90,8 +90,9 @@ export function createBallotView(context, item) {
       setShown(round, !!now.rounds?.[now.round - 1]?.numbered);
       question.update(now);
       setText(rule, kind?.rule(i18n, now) ?? '');
-      setText(live, i18n.t('live_notice'));
-      setShown(live, !!showsEachBallot(context.session.state, now));
+      const notice = privacyNotice(now);
+      setText(privacy, notice && i18n.t(notice));
+      setShown(privacy, notice !== '');
       setShown(rules, !how.sent);
       setShown(place, !how.sent);
       if (how.sent) paper?.reset?.();

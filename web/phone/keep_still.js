@@ -4,8 +4,8 @@
 /** @returns {Element|null} the ballot form that is being filled in */
 export const ballotForm = () => document.querySelector('[data-paper]:not([data-sent])');
 
-/** The line about live results comes and goes inside the form, above its options. @param {Element|null} form */
-const liveLineHeight = (form) => form?.querySelector('[data-notice="live"]')?.getBoundingClientRect().height ?? 0;
+/** The line about privacy comes and goes inside the form, above its options. @param {Element|null} form */
+const liveLineHeight = (form) => form?.querySelector('[data-notice="privacy"]')?.getBoundingClientRect().height ?? 0;
 
 /** @param {HTMLElement} main @param {() => void} update */
 export function keepStill(main, update) {

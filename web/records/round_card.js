@@ -12,6 +12,7 @@ import { createOutcomeTables } from '../shared/outcome_table.js';
 import { abstentionsIn } from '../shared/paper.js';
 import { showsCheckCode } from '../shared/purpose.js';
 import { remarksOf } from '../shared/remarks.js';
+import { heldBackText } from '../shared/result_status.js';
 import { shares } from '../shared/numbers.js';
 import { ruleParts } from '../shared/rules.js';
 import { badgeText, isSealed, secrecyOf } from '../shared/secrecy.js';
@@ -113,7 +114,7 @@ export function createRoundCard(i18n, files, chart) {
             [
               'abstained',
               i18n.t('abstained_term'),
-              sealed || !result ? '–' : i18n.number(abstentionsIn(result.turnout)),
+              sealed || !result || tally?.needs ? '–' : i18n.number(abstentionsIn(result.turnout)),
             ],
             [
               'check',
@@ -127,11 +128,14 @@ export function createRoundCard(i18n, files, chart) {
     );
     const counted = (result?.turnout.counted ?? 0) > 0;
     const coming = state_of === 'closed' && !!tally?.short;
+    const is_pending = state_of === 'open' && !sealed && !result && cast > 0,
+      held_back = is_pending ? i18n.t('results_at_close') : cast > 0 && heldBackText(i18n, item, tally);
     setText(
       none,
-      i18n.t(sealed ? 'secret_waits' : coming ? 'whole_coming' : group_work ? 'plan_no_project' : 'no_ballots'),
+      held_back ||
+        i18n.t(sealed ? 'secret_waits' : coming ? 'whole_coming' : group_work ? 'plan_no_project' : 'no_ballots'),
     );
-    setShown(none, coming || (!counted && state_of !== 'waiting'));
+    setShown(none, coming || !!held_back || (!counted && state_of !== 'waiting'));
     const voted = counted && !isWritten(item);
     decision.update(item, hasVerdict(item, tally) && !group_work ? tally : null);
     setShown(outcome.root, voted);

@@ -1,6 +1,5 @@
-// Why the room sees no result, or not all of it: a batch is pending, the vote is weighted, or it is secret and too few took part. Pure.
+// Why the room sees no result, or not all of it: ballots are held back, the result waits for the close, or it is secret and too few took part. Pure.
 
-import { isBatched } from './batches.js';
 import { lags } from './result.js';
 
 /** @typedef {import('./store.js').State} State */
@@ -32,11 +31,15 @@ export function isWeighted(item, groups) {
     : Object.keys(group_weights).length > 0;
 }
 
-/** Whether enough people have yet to vote to fill the next batch. In a survey they need not be present. @param {State} state @param {Item} item @param {Tally} tally */
-function canFillBatch({ room, workshop }, item, { ballots, needs, attendance }) {
-  const { of = Infinity, source } = attendance ?? (room.item === item.id ? room.turnout : undefined) ?? {};
-  return !!needs && ((!!workshop?.self_paced && source !== 'eligible') || ballots + needs <= of);
-}
+/** @typedef {{method?: string, secrecy?: string, params?: Record<string, any>}} Vote */
+
+/** Whether an open vote shows every ballot at once. The rules are those of server/room/ballot_pool.cpp. @param {Vote} vote */
+export const showsEveryBallot = ({ method, secrecy }) =>
+  method === 'words' || method === 'sheets' || (secrecy === 'named' && method !== 'number');
+
+/** Whether it shows only its turnout. @param {Vote} vote @param {{groups?: import('./wire.js').Group[]} | null} workshop */
+export const waitsForClose = (vote, workshop) =>
+  vote.method === 'number' || (!showsEveryBallot(vote) && isWeighted(vote, workshop?.groups ?? []));
 
 /** @param {Item} item @param {MaybeTally} tally */
 const isOpenRound = (item, tally) => item.status === 'open' && (!tally || tally.round === item.round);
@@ -54,30 +57,38 @@ export function tooFewAnswersText(i18n, { workshop }, item, tally) {
  * @returns {string} empty if it has one
  */
 export function pendingText(i18n, state, item, tally) {
-  if (!isOpenRound(item, tally) || !item.revealed || tally?.result) return '';
-  if (tally?.needs && canFillBatch(state, item, tally)) return i18n.t('needs_first', { n: tally.needs });
-  if (tally?.needs) return tooFewAnswersText(i18n, state, item, tally) || i18n.t('results_at_close');
-  if (item.batch === undefined && isWeighted(item, state.workshop?.groups ?? [])) return i18n.t('results_at_close');
-  return tally?.ballots ? i18n.t('lags') : '';
+  const is_pending = isOpenRound(item, tally) && item.revealed && waitsForClose(item, state.workshop);
+  return is_pending ? i18n.t('results_at_close') : '';
 }
 
 /**
- * How many ballots a chart shows, and what brings the others.
- * @param {I18n} i18n @param {State} state @param {Item} item @param {MaybeTally} tally
- * @param {number} cast the ballots so far, which may be more than a frozen or batched tally has
- * @returns {string} empty if the chart has them all, or if there is no chart
+ * Why the live chart of an anonymous vote has fewer ballots than its turnout.
+ * @param {I18n} i18n @param {Item} item @param {MaybeTally} tally
+ * @returns {string} empty if it holds none back
  */
-export function coverageText(i18n, state, item, tally, cast) {
-  if (!tally?.result || isWithheld(tally) || !lags({ ...tally, ballots: cast })) return '';
-  const count = i18n.t('chart_covers', { shown: tally.result.turnout.ballots, cast }),
-    is_frozen = state.stage.frozen && state.stage.item === item.id;
-  if (is_frozen || !isOpenRound(item, tally) || !isBatched(state, item)) return count;
-  return `${count} ${canFillBatch(state, item, tally) ? i18n.t('needs_next', { n: tally.needs ?? 0 }) : i18n.t('rest_at_close')}`;
+export function heldBackText(i18n, item, tally) {
+  if (!tally?.result || !isOpenRound(item, tally) || tally.since !== undefined) return '';
+  const { ballots, needs = 0 } = tally,
+    shown = tally.result.turnout.ballots;
+  if (shown === 0 && needs > 0) return i18n.t('chart_starts', { n: ballots + needs });
+  return shown < ballots ? i18n.t('chart_holds', { n: ballots - shown }) : '';
 }
 
-/** The ballots so far, for a phone. Its tally may be as old as the last batch or the freeze. @param {State} state @param {Item} item @param {Tally} tally */
+/**
+ * How many ballots a frozen or outdated chart shows.
+ * @param {I18n} i18n @param {Item} item @param {MaybeTally} tally
+ * @param {number} cast the ballots so far, which may be more than a frozen tally has
+ * @returns {string} empty if the chart is current, or if there is no chart
+ */
+export function coverageText(i18n, item, tally, cast) {
+  if (!tally?.result || isWithheld(tally) || !lags({ ...tally, ballots: cast })) return '';
+  if (isOpenRound(item, tally) && tally.since === undefined) return '';
+  return i18n.t('chart_covers', { shown: tally.result.turnout.ballots, cast });
+}
+
+/** The ballots so far, for a phone. Its tally may be as old as the freeze. @param {State} state @param {Item} item @param {Tally} tally */
 export function ballotsCast(state, item, tally) {
-  const may_be_old = isOpenRound(item, tally) && (isBatched(state, item) || tally.since !== undefined);
+  const may_be_old = isOpenRound(item, tally) && tally.since !== undefined;
   return Math.max(tally.ballots, may_be_old && state.room.item === item.id ? state.room.voted : 0);
 }
 
@@ -87,5 +98,5 @@ export function ballotsCast(state, item, tally) {
  */
 export function includesBallot(state, item, tally, { entry = 0 }) {
   if (lags(tally) || tally.entry < entry || state.you?.left_out?.includes(`${item.id}/${tally.round}`)) return false;
-  return !isOpenRound(item, tally) || (!isBatched(state, item) && tally.since === undefined);
+  return !isOpenRound(item, tally) || (tally.needs === undefined && tally.since === undefined);
 }

@@ -92,10 +92,7 @@ function welcome(message) {
     items: Object.fromEntries(items.map((/** @type {Item} */ item) => [item.id, item])),
     order: items.map((/** @type {Item} */ item) => item.id),
     tallies: Object.fromEntries(
-      (tallies ?? []).map((/** @type {Tally} */ one) => [
-        roundKey(one.item, one.round),
-        one.needs ? withoutEmptyResult(one) : one,
-      ]),
+      (tallies ?? []).map((/** @type {Tally} */ one) => [roundKey(one.item, one.round), one]),
     ),
     projects: Object.fromEntries(
       projects.map((/** @type {Message} */ one) => [roundKey(one.item, one.round), one.projects]),
@@ -136,15 +133,7 @@ function change(state, { entry, items = [], order, stage, workshop }) {
 function tally(state, next) {
   const key = roundKey(next.item, next.round),
     last = state.tallies[key];
-  return last && last.entry > next.entry
-    ? state
-    : { ...state, tallies: { ...state.tallies, [key]: next.needs ? withoutEmptyResult(next) : next } };
-}
-
-/** A reopened vote keeps its last result until the next batch. An empty one would deny the ballots cast since. @param {Tally} one @returns {Tally} */
-export function withoutEmptyResult(one) {
-  const { result, ...rest } = one;
-  return result?.turnout?.ballots === 0 || result?.answers_needed ? rest : one;
+  return last && last.entry > next.entry ? state : { ...state, tallies: { ...state.tallies, [key]: next } };
 }
 
 /** The page adds the ballot, which the receipt does not repeat. @param {State} state @param {Message} message @returns {State} */

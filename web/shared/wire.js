@@ -162,7 +162,7 @@ export const SOURCES_MAX = 200;
  * @property {{date: string, ranks: Record<string, number>}} [previous] its options' ranks at the group's last workshop; not on phones
  * @property {'columns'|'bars'|'donut'} [chart] automatic if absent, or if it does not suit the method
  * @property {'live'|'hidden'} [results] what a round begins with
- * @property {number} [batch] votes that are added to a live result together; the workshop's `group_limit` if absent
+ * @property {number} [batch] ballots that the live result of an anonymous vote holds back; never fewer than two
  * @property {Secrecy} [secrecy] of a vote; pseudonymous if absent
  * @property {{eligible?: number|'cards', quorum?: Wire, quorum_rule?: QuorumRule, secrecy?: Secrecy}} [own_rules] for staff, if the meeting has rules: what the vote itself states
  * @property {Wire[]} [quorums] by round, if they differ
@@ -311,7 +311,7 @@ export const SOURCES_MAX = 200;
  * @property {number[]} [supporters] for the staff: how many people gave each option points, in the order of the ballot
  * @property {number} [since]
  * @property {number} [compare] the earlier round whose result may be drawn beside this one
- * @property {number} [needs] further votes before the shown result next changes
+ * @property {number} [needs] further votes before the result next changes; only while it holds ballots back
  * @property {Result} [result]
  * @property {Sheet} [sheet]
  * @property {Explained} [explained] phones get the parts that the projector shows

@@ -14,7 +14,7 @@
 //   .tile[data-table][data-answers]   a table that writes; [data-answer] a question on its poster; .objective[data-option] on the plan,
 //                           after a .chosen-card[data-project] for each selected project and a .deadline[data-deadline] for each date
 //   .turnout[data-voted][data-voters], [data-since]   the counter, and what came since a freeze
-//   [data-coverage]   how many ballots the chart shows, if it lacks some
+//   [data-coverage]   how many ballots a frozen chart shows, if it lacks some
 //   .tag-secrecy[data-secrecy]   the badge of a secret or a named vote
 //   .results[data-face]     picture | table | working | explained; the table twin's rows have data-row
 //   .tag-status[data-status] says in words whether the vote is open or final; .verdict[data-tone] what was decided

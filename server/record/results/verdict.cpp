@@ -13,6 +13,12 @@ namespace sawt {
 
 namespace {
 
+// A live count also has the ballots that it holds back.
+const electorate& entitled_in(const item& vote, const vote_round& round, const round_result& counted) {
+    if (round.status == item_status::open && counted.entitled) return *counted.entitled;
+    return round.box ? round.box->entitled() : vote.entitled;
+}
+
 using positions = std::vector<std::uint32_t>;
 
 bool contains(const positions& list, std::uint32_t option) {
@@ -33,7 +39,7 @@ public:
           round_(round),
           total_(counted.total),
           cast_(counted.cast),
-          entitled_(round.box ? round.box->entitled() : vote.entitled),
+          entitled_(entitled_in(vote, round, counted)),
           majority_(majority_in(vote.params)) {}
 
     verdict say() {

@@ -33,7 +33,7 @@ inline constexpr unsigned for_assistant = 1U << 10;
 inline constexpr unsigned changes_group_merging = 1U << 11;
 // An id that it touches may now belong to another vote, so every count under that id is dropped.
 inline constexpr unsigned replaces_items = 1U << 12;
-// It hides or shows written content, which must not wait for the next batch.
+// It hides or shows written content, which must not wait for a slow count.
 inline constexpr unsigned changes_hidden_content = 1U << 13;
 // It starts or ends voting, so the record of who has just voted is dropped.
 inline constexpr unsigned starts_or_ends_voting = 1U << 14;

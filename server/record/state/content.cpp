@@ -119,7 +119,13 @@ round_result shown_content(const item& vote, const vote_round& round, round_resu
     counted = without_covered(vote, std::move(counted));
     // A count may be reused after cards were issued or revoked.
     if (round.box) counted.eligible = round.box->entitled().eligible;
-    if (round.box) counted.entitled = round.box->entitled();
+    if (round.box) {
+        // The count of an open round knows how many ballots it holds back, which count towards the quorum.
+        const bool is_live = round.status == item_status::open && counted.entitled;
+        const std::uint64_t held = is_live ? counted.entitled->quorum_non_voters : 0;
+        counted.entitled = round.box->entitled();
+        counted.entitled->quorum_non_voters += held;
+    }
     counted.lacks_number_present =
         round.status != item_status::closed || (!round.annulled.empty() && !round.people_at_close.is_present());
     mark_changed_total(round, counted.total);

@@ -87,16 +87,15 @@ export async function saves(desk) {
 
 /**
  * Adds a vote after the selected item, and stays in Prepare.
- * @param {{question?: string, list?: string, method?: string, results?: 'every' | 'batches' | 'hidden', source?: string}} vote
+ * @param {{question?: string, list?: string, method?: string, source?: string}} vote
  *   `list` is pasted, and its first line may be the question; `source` is the vote that will supply the options
  * @returns {Promise<string>} its id
  */
-export async function addsVote(desk, { question, list, method, results, source }) {
+export async function addsVote(desk, { question, list, method, source }) {
   const id = await addsItem(desk);
   if (method) await desk.picks('[data-field="method"]', method);
   if (question) await desk.page.type('[data-field="question"]', question);
   if (list) await pastes(desk, '[data-field="options"]', list);
-  if (results) await desk.click(`[data-act="results-${results}"]:not(:checked)`);
   if (source) await desk.picks('[data-field="carries"]', source);
   await saves(desk);
   return id;

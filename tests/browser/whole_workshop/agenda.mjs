@@ -61,6 +61,7 @@ function settingsFromSchema(random) {
 
 function applyToVote(vote, { secrecy, survey, groups, cards }) {
   if (vote.method !== 'sheets' && vote.role !== 'reasons' && vote.secrecy !== 'named') vote.secrecy = secrecy;
+  if (vote.role === 'priorities' && cards) vote.batch = 3;
   if (vote.secrecy === 'secret' || survey) for (const field of ['results', 'batch']) delete vote[field];
   if (vote.secrecy === 'secret' && groups === 'weighted' && vote.method !== 'number')
     vote.params = { ...vote.params, group_weights: {} };

@@ -95,16 +95,17 @@ async function editAgenda(workshop, desk) {
     await editsItem(desk, id);
     await desk.page.raw.fill('[data-field="speaker-note"]', EDITED_NOTE);
     await saves(desk);
-    // An anonymous vote that becomes weighted no longer shows each ballot, unless its answers are written.
-    const { batch, secrecy, method } = expected.state.items.find((item) => item.id === id),
+    // An anonymous vote that becomes weighted hides its results, unless its answers are written.
+    const { results, secrecy, method } = expected.state.items.find((item) => item.id === id),
       becomes_hidden =
-        (await switchWeightsTwice(workshop, desk, id)) && batch === 1 && secrecy !== 'named' && method !== 'words';
+        (await switchWeightsTwice(workshop, desk, id)) &&
+        results === 'live' &&
+        secrecy !== 'named' &&
+        method !== 'words';
     for (const { items } of [expected.agenda, expected.state]) {
       const item = items.find((one) => one.id === id);
       item.speaker_note = EDITED_NOTE;
-      if (!becomes_hidden) continue;
-      item.results = 'hidden';
-      delete item.batch;
+      if (becomes_hidden) item.results = 'hidden';
     }
   }
   await workshop.screens.lookAt('console', desk.page, 'prepare');

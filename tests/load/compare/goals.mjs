@@ -140,7 +140,7 @@ const opening = {
 
 const toProjector = (phones, most) => ({
   row: 13,
-  what: `vote to projector with \`batch\` 1, ${phones.toLocaleString('en')} phones`,
+  what: `vote to projector, ${phones.toLocaleString('en')} phones`,
   cells: [{ id: `projector ${phones}`, measure: (share) => projectorLatency(Math.ceil(phones * share)) }],
   measures: ['p50', 'p99'].map((name) => ({ name, unit: 'ms', of: ([latency]) => latency[name], most: most[name] })),
 });

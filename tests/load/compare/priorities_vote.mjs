@@ -48,7 +48,7 @@ function percentiles(values) {
   return { p50: sorted[sorted.length >> 1], p99: sorted[Math.ceil(0.99 * sorted.length) - 1] };
 }
 
-/** `shown_at[n]` is when the projector first had a result with more than n ballots. */
+/** `shown_at[n]` is when the projector first had a result that was counted after more than n ballots. */
 async function openProjector({ listen, code, keys }) {
   const socket = new WebSocket(`ws://${listen}/ws/${code}`, 'sawt.1', { perMessageDeflate: false }),
     projector = { shown_at: [], tallies: 0, is_welcome: false, close: () => socket.terminate() };
@@ -56,11 +56,11 @@ async function openProjector({ listen, code, keys }) {
   socket.on('open', () => socket.send(JSON.stringify({ type: 'hello', role: 'stage', key: keys.stage })));
   socket.on('message', (data) => {
     const now = performance.now(),
-      { type, result } = JSON.parse(data);
+      { type, result, ballots } = JSON.parse(data);
     if (type === 'welcome') projector.is_welcome = true;
     if (type !== 'tally' || !result) return;
     projector.tallies++;
-    while (projector.shown_at.length < result.turnout.ballots) projector.shown_at.push(now);
+    while (projector.shown_at.length < ballots) projector.shown_at.push(now);
   });
   await until('a welcome for the projector', () => projector.is_welcome);
   return projector;

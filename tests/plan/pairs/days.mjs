@@ -55,7 +55,8 @@ const QUESTION = text('بماذا يبدأ قطاعنا؟', 'What should our sec
 const priorities = {
   vote: {
     ...{ id: 'priorities', kind: 'vote', title: QUESTION, role: 'priorities', method: 'dots' },
-    ...{ params: { dots: 6, cap: 3, seats: 3 }, results: 'live', batch: 1, options: PRIORITIES },
+    ...{ params: { dots: 6, cap: 3, seats: 3 }, results: 'live', options: PRIORITIES },
+    batch: MEMBERS.length, // which ballots a live chart releases is random, so it holds all of them back
   },
   ballots: points([
     [0, 1, 2],

@@ -227,6 +227,8 @@ export function comparableTexts(meeting, { screens, documents }, lang) {
   } of screens) {
     const name = (screen) => `${screen}, vote ${step + 1} ${moment}`,
       is_closed = moment === 'closed';
+    // A reopened vote starts from its closed result, and its ballot says that this can reveal an answer.
+    if (!is_closed && meeting.reopened_step === step) continue;
     texts.set(name('projector'), markupText(projector, WARNINGS, HISTORY_LINE));
     texts.set(name('console'), markupText(console, WARNINGS, HISTORY_LINE, CONSOLE_HISTORY).replace(console_round, ''));
     texts.set(name('voter’s phone'), markupText(voter, WARNINGS, SECRET_REPEATED, HISTORY_LINE));

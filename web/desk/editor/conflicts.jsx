@@ -14,7 +14,6 @@ const LABELS = {
   method: 'families',
   secrecy: 'secrecy',
   results: 'display_title',
-  batch: 'display_title',
   chart: 'chart_type',
   seconds: 'act_countdown',
   then: 'act_countdown',

@@ -69,8 +69,6 @@ export function derivedVote(source, own, { groups = [], defaults = {} } = {}) {
   if (differs.method && !chartsFor(to.method).includes(vote.chart)) delete vote.chart;
   // A poll's anonymity is no exception to the meeting's rules for a decision that is made from it.
   if (source.own_rules && !source.decides && !own.secrecy && vote.secrecy === 'pseudonymous') delete vote.secrecy;
-  // Written responses appear one by one, so that is how the source showed its results.
-  if (differs.writing && isWritten(from) && vote.results === 'live') vote.batch ??= 1;
   // The groups may have been given weights since the source was held, and a secret vote cannot use them.
   if (source.secrecy === 'secret' && groups.some(({ weight }) => weight !== undefined))
     vote.params.group_weights ??= {};

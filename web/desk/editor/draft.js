@@ -7,8 +7,6 @@ import { hasBegun } from '../../shared/current_round.js';
 
 /** The server's bound on one item. */
 export const OPTIONS_MAX = 200;
-/** The sizes that "Show in batches" accepts. */
-export const BATCH_SIZES = { least: 2, most: 1000 };
 
 /** Once voting on it was open, a vote keeps its secrecy. @param {Item | null} item */
 export function isSecrecyLocked(item) {

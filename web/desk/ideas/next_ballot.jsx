@@ -13,6 +13,7 @@ import { useFocusInvalid } from '../components/hooks.js';
 import { ErrorText, Note, Status, TextList, UserText } from '../components/text.jsx';
 import { FAMILIES, hasOptions, kindOf } from '../editor/catalogue.js';
 import { wrongWords } from '../editor/mistakes.js';
+import { displayOf } from '../editor/result_display.js';
 import { repeatAmong } from '../paste/spelling.js';
 import { isCarrying } from '../state/ui.js';
 import { underMeeting } from '../meeting/rules.js';
@@ -98,7 +99,9 @@ function Rules({ vote: own }) {
     vote = underMeeting(own, state.workshop);
   const rules = [
     t(`secrecy_${secrecyOf(vote)}`),
-    t(`display_${vote.results !== 'live' ? 'hidden' : vote.batch === 1 ? 'every' : 'batches'}`),
+    t(
+      { hidden: 'display_hidden', at_close: 'results_at_close', live: 'display_live' }[displayOf(vote, state.workshop)],
+    ),
     ...ruleParts(i18n, { method: vote.method, form: kindOf(vote.method ?? ''), params: vote.params }),
   ];
   return <Note data-part="carry-rules" text={`${t('carry_rules')} ${rules.join(' · ')}`} />;

@@ -153,7 +153,6 @@ export function definitionOfPasted(
     role: 'poll',
     // A written question may ask for a personal detail that was not recognised as one.
     ...(!is_survey && kind !== 'words' && { results: 'live' }),
-    ...(!is_survey && hasOptions(kind) && { batch: 1 }),
     ...(params && { params }),
   };
   if (kind === 'words') return { ...vote, results: 'hidden', as: 'cards', params: params ?? { max_words: 3 } };

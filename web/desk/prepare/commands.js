@@ -55,7 +55,7 @@ function add(desk, value, more) {
 export function addVote(desk, type = 'plurality') {
   add(desk, {
     ...withWeightProtection(newQuestion(type), desk.state.workshop),
-    ...(isSurvey(desk.state) && { results: 'hidden', batch: undefined, decides: false }),
+    ...(isSurvey(desk.state) && { results: 'hidden', decides: false }),
   });
 }
 

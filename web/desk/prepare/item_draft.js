@@ -4,7 +4,7 @@ import { NO_UNIT, unitNames } from '../../shared/unit.js';
 import { isWeighted } from '../../shared/result_status.js';
 import { ELECTORATE, hasCosts, hasOptions, kindOf } from '../editor/catalogue.js';
 import { chartsFor } from '../editor/chart_types.js';
-import { BATCH_SIZES, OPTIONS_MAX } from '../editor/draft.js';
+import { OPTIONS_MAX } from '../editor/draft.js';
 import { editorFigure, firstValues, paramsOf, valuesOf } from '../editor/draft_rule.js';
 import { withSafeIds } from '../editor/ids.js';
 import { isEqual } from '../editor/merge_edit.js';
@@ -310,11 +310,9 @@ function voteFields(draft, wrong) {
     ...rule.wrong.filter(({ at, key }) => key !== 'wrong_number' || !(at in saved) || saved[at] !== values[at]),
   );
   const params = { ...rule.params, ...(costs && { costs: Object.fromEntries(costs) }) },
-    is_secret = value.secrecy === 'secret',
-    batch = is_secret || (is_number && value.batch === 1) ? undefined : value.batch;
+    is_secret = value.secrecy === 'secret';
   if (is_secret && isWeighted({ params }, [])) wrong.push({ at: 'secrecy', key: 'secret_no_weights' });
   if (!is_secret && value.role === 'profile') wrong.push({ at: 'secrecy', key: 'strategy_profile_secret' });
-  if (batch !== 1) wrong.push(...checkRange('batch', batch, BATCH_SIZES));
   return {
     method,
     params,
@@ -325,7 +323,7 @@ function voteFields(draft, wrong) {
     role: value.params?.reasons
       ? 'reasons'
       : value.role && fittingRole(method, purpose, value.role, rule.params.categories),
-    batch,
+    batch: is_secret ? undefined : value.batch,
     results: is_secret ? 'hidden' : value.results,
     shuffle: is_number ? undefined : options && value.shuffle,
     // Categories need cards. A saved vote that has categories without them stays as it is.

@@ -36,7 +36,6 @@ export const newVote = (method) => ({
   method,
   options: [1, 2].map((number) => ({ id: `${optionPrefix(method)}${number}`, text: '' })),
   results: 'live',
-  batch: 1,
   role: purposeFields(method, firstPurpose(method)).role,
   ...(purposeFields(method, firstPurpose(method)).decides === false && { decides: false }),
 });
@@ -44,7 +43,7 @@ export const newVote = (method) => ({
 /** A motion or an election, whose results wait for the reveal. @param {string} role @returns {Definition} */
 export const newDecision = (role) => ({
   ...newVote('plurality'),
-  ...{ role, decides: undefined, results: 'hidden', batch: undefined },
+  ...{ role, decides: undefined, results: 'hidden' },
   ...(role === 'motion' && {
     options: YES_AND_NO.map((text, at) => ({ id: `o${at + 1}`, text })),
     in_favour: 'o1',

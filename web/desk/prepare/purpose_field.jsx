@@ -77,7 +77,7 @@ export function PurposeField({ draft }) {
             set({
               role: chosen,
               priorities: undefined,
-              ...(chosen === 'election' && { results: 'hidden', batch: undefined }),
+              ...(chosen === 'election' && { results: 'hidden' }),
             })
           }
         />

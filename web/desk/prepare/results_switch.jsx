@@ -1,11 +1,11 @@
 // The switch that holds a vote's results until the reveal, in Prepare and in Present.
 
-import { batchSizeOf } from '../../shared/batches.js';
+import { waitsForClose } from '../../shared/result_status.js';
 import { useDesk } from '../components/context.js';
 import { Checkbox } from '../components/fields.jsx';
 import { keyboardFocus } from '../components/old_browsers.js';
 import { definitionOf } from '../editor/item_definition.js';
-import { canBeLive, displayOf, hasWeightRisk, holdFields } from '../editor/result_display.js';
+import { canBeLive, displayOf } from '../editor/result_display.js';
 import { isEditable } from '../state/ui.js';
 import { perform } from './commands.js';
 
@@ -13,8 +13,8 @@ import { perform } from './commands.js';
 function hintOf(vote, workshop) {
   const display = displayOf(vote, workshop);
   if (vote.secrecy === 'secret') return 'display_secret';
-  if (display === 'hidden') return hasWeightRisk(vote, workshop) ? 'display_weighted' : 'display_hidden_hint';
-  return vote.method === 'number' && display === 'batches' ? 'display_number' : `display_${display}_hint`;
+  if (display === 'hidden' && waitsForClose(vote, workshop)) return 'display_hidden_at_close_hint';
+  return vote.method === 'number' ? 'display_number' : `display_${display}_hint`;
 }
 
 /** @param {{vote: Definition, onChange: (changes: Definition) => unknown}} props */
@@ -29,10 +29,10 @@ export function HoldSwitch({ vote, onChange }) {
         act="results-hidden"
         data-field="hold-results"
         label={t('hold_results')}
-        hint={t(hintOf(vote, workshop), { least: workshop?.group_limit ?? 1, first: 2 * batchSizeOf(workshop, vote) })}
+        hint={t(hintOf(vote, workshop), { least: workshop?.group_limit ?? 1 })}
         checked={displayOf(vote, workshop) === 'hidden'}
         disabled={!canBeLive(vote, workshop)}
-        onChange={(is_held) => onChange(holdFields(vote, workshop, is_held))}
+        onChange={(is_held) => onChange({ results: is_held ? 'hidden' : 'live' })}
       />
     </div>
   );

@@ -1,7 +1,6 @@
 // What the preview shows: an item as the server would report it, with made-up results of the right shape. Nothing is counted here. Pure.
 
 import { words } from '#words/samples';
-import { batchSizeOf } from '../../shared/batches.js';
 import { isSwot } from '../../shared/categories.js';
 import { chartLayoutOf } from '../../shared/chart_layout.js';
 import { toNumber } from '../../shared/numbers.js';
@@ -182,10 +181,8 @@ function projectedVote(item, workshop, lang, phase) {
     display = displayOf(item, workshop),
     open = { ...item, revealed: display !== 'hidden' };
   if (phase === 'result') return [{ ...item, status: 'closed', stands: 1 }, withDecision(item, tally)];
-  if (display === 'every' || item.method === 'sheets') return [open, tally];
-  if (display !== 'batches') return [open, { ...tally, result: undefined, sheet: undefined }];
-  const ballots = tally.ballots + batchSizeOf(workshop, item);
-  return [open, { ...tally, ballots, attendance: attendanceOf(ballots) }];
+  if (display === 'live' || item.method === 'sheets') return [open, tally];
+  return [open, { ...tally, result: undefined, sheet: undefined }];
 }
 
 /**

@@ -11,9 +11,8 @@ import { useDesk } from '../components/context.js';
 import { Checkbox, Disclosure, Field, SelectField, TextField } from '../components/fields.jsx';
 import { ELECTORATE, METHODS, OPEN_ANSWERS, hasCosts, hasOptions, questionType } from '../editor/catalogue.js';
 import { chartsFor } from '../editor/chart_types.js';
-import { BATCH_SIZES, isSecrecyLocked } from '../editor/draft.js';
+import { isSecrecyLocked } from '../editor/draft.js';
 import { purposeIn } from '../editor/purpose.js';
-import { canBeLive, displayOf } from '../editor/result_display.js';
 import { oneLine } from '../editor/revision.js';
 import { isDecision } from '../meeting/rules.js';
 import { DraftRules, draftInForce } from '../meeting/vote_rules.jsx';
@@ -29,7 +28,7 @@ import { isWholeVote, pasteOptions, withQuestionType } from './paste_options.js'
 import { PurposeField } from './purpose_field.jsx';
 import { Rows } from './rows.jsx';
 import { RuleField, summaryOf } from './rule_fields.jsx';
-import { ItemText, NumberField, textAttributes, useDraft } from './text_field.jsx';
+import { ItemText, textAttributes, useDraft } from './text_field.jsx';
 import { withText, withTitle } from './texts.js';
 import { TranslationNote } from './translation_note.jsx';
 import { WeightSetting } from './weight_setting.jsx';
@@ -37,8 +36,6 @@ import { WeightSetting } from './weight_setting.jsx';
 /** @typedef {{draft: import('./item_draft.js').Draft}} Props */
 
 const TIMER_SECONDS = [0, 30, 60, 120, 180, 300];
-/** Offered where the workshop's `group_limit` is too small to be a batch. */
-const FALLBACK_BATCH = 5;
 /** The entry of the type list that shows the rare methods. */
 const MORE_METHODS = 'more';
 const DECISION_RULES = ['majority', 'majority_of', 'seats', 'tie_break'];
@@ -106,52 +103,6 @@ export function ChartField({ method, chart, onChange }) {
         value={value}
         onChange={(chosen) => onChange(chosen === 'automatic' ? undefined : chosen)}
       />
-    </Disclosure>
-  );
-}
-
-/** Whether live results move with each ballot or in batches. @param {Props} props */
-function ResultsSetting({ draft }) {
-  const { t, set, invalid } = useDraft(draft),
-    { state } = useDesk(),
-    { workshop } = state,
-    limit = workshop?.group_limit ?? 1,
-    { results, batch } = draft.value;
-  if (!canBeLive(draftInForce(draft, state), workshop) || draft.method === 'number') return null;
-  const is_moving = results === 'live' && displayOf(build(draft).what, workshop) !== 'at_close',
-    chosen = is_moving && ((batch ?? limit) === 1 ? 'every' : 'batches');
-  const choices = {
-    every: { results: 'live', batch: 1 },
-    batches: { results: 'live', batch: limit >= BATCH_SIZES.least ? limit : FALLBACK_BATCH },
-  };
-  return (
-    <Disclosure
-      label={t('setting_results')}
-      value={t(chosen ? `display_${chosen}` : 'setting_none')}
-      act="setting-results"
-    >
-      <div class="choices" role="radiogroup" aria-label={t('display_title')}>
-        {Object.entries(choices).map(([name, changes]) => (
-          <Checkbox
-            key={name}
-            type="radio"
-            name="results"
-            act={`results-${name}`}
-            label={t(`display_${name}`)}
-            checked={name === chosen}
-            onChange={() => set(changes)}
-          />
-        ))}
-      </div>
-      {chosen === 'batches' && (
-        <NumberField
-          label={t('field_batch')}
-          name="batch"
-          aria-invalid={invalid('batch')}
-          value={batch ?? limit}
-          onChange={(size) => set({ batch: size && size > 1 ? size : 0 }, 'batch')}
-        />
-      )}
     </Disclosure>
   );
 }
@@ -374,7 +325,6 @@ function Settings({ draft }) {
           <RuleSettings draft={draft} name="rules" fields={[...rules, ...ELECTORATE]} />
         )}
         {has_options && kind.ballot !== 'number' && <OptionsSetting draft={draft} />}
-        <ResultsSetting draft={draft} />
         {!has_options && !rulesOf(draft).categories?.length && <DisplayField draft={draft} />}
         <ChartField method={method} chart={value.chart} onChange={(chart) => set({ chart })} />
         <Disclosure

@@ -16,7 +16,7 @@ export function WeightSetting({ draft }) {
   const has_own = others.group_mode === 'share' || Object.keys(group_weights ?? {}).length > 0;
   if (has_own || ['sheets', 'number'].includes(draft.method) || !isWeighted({ params: {} }, groups)) return null;
   /** @type {Definition} */
-  const { results, batch } = withWeightProtection({ ...draft.value, method: draft.method, params: others }, { groups });
+  const { results } = withWeightProtection({ ...draft.value, method: draft.method, params: others }, { groups });
   const counts_people = build(draft).what.params.majority_of !== undefined;
   return (
     <Checkbox
@@ -24,9 +24,7 @@ export function WeightSetting({ draft }) {
       label={t('weight_this_vote')}
       checked={group_weights === undefined && !counts_people}
       disabled={draft.value.secrecy === 'secret' || counts_people}
-      onChange={(is_on) =>
-        set(is_on ? { params: others, results, batch } : { params: { ...others, group_weights: {} } })
-      }
+      onChange={(is_on) => set(is_on ? { params: others, results } : { params: { ...others, group_weights: {} } })}
     />
   );
 }

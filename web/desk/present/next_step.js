@@ -1,5 +1,6 @@
 // What the main button and the next key do. From any state, they lead to the end of the agenda without a refusal. Pure.
 
+import { showsEveryBallot } from '../../shared/result_status.js';
 import { isAnnounced } from '../../shared/announced.js';
 import { isByTables } from '../../shared/projects.js';
 import { asksForReasons } from '../../shared/reasons.js';
@@ -34,7 +35,7 @@ export const updateKey = (state, item) => `${item.id}/update/${sourceOf(state, i
 
 /** Whether closing would show the room more, or give the facilitator something to work on. @param {State} state @param {Item} item */
 function needsOwnClose(state, item) {
-  const shows_all = item.revealed && item.batch === 1 && item.method !== 'number' && !state.stage.frozen;
+  const shows_all = item.revealed && showsEveryBallot(item) && !state.stage.frozen;
   return !shows_all || isCards(item) || promisesToCollect(item) || dependantsOf(state, item).length > 0;
 }
 

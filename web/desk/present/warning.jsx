@@ -4,21 +4,16 @@ import { useState } from 'preact/hooks';
 import { tallyOf } from '../../shared/store.js';
 import { Banner } from '../components/banner.jsx';
 import { useDesk } from '../components/context.js';
-import { joinFacts } from '../components/format.js';
 import { isSecrecyLocked } from '../editor/draft.js';
 import { withSafeIds } from '../editor/ids.js';
 import { definitionOf } from '../editor/item_definition.js';
-import { rareWeights } from '../state/rare_weights.js';
 import { attendanceOf } from '../state/turnout.js';
-import { currentItem, isArmed, isEditable, leftOpen } from '../state/ui.js';
+import { currentItem, isArmed, leftOpen } from '../state/ui.js';
 import { warningFor } from '../state/warnings.js';
 import { askAgain } from './ask_again.js';
 
 /** @typedef {import('../state/warnings.js').Warning} Found */
 /** @typedef {[act: string, label: string, run: () => unknown]} Alternative */
-
-/** @param {Found} warning */
-const keyOf = ({ kind, item }) => `${kind}/${item.id}/${item.round}`;
 
 export function Warning() {
   const desk = useDesk(),
@@ -28,7 +23,7 @@ export function Warning() {
   // A secret vote that was left open can lose its responses too, so it comes first.
   const warning = [...leftOpen(state).filter(({ secrecy }) => secrecy === 'secret'), ...(current ? [current] : [])]
     .map((item) => warningFor(state, item, isArmed(ui, item, desk.clock())))
-    .find((each) => each && !ui.passed.includes(keyOf(each)));
+    .find(Boolean);
   const missing = current && (
     <>
       {desk.images.isMissing(current) && (
@@ -50,14 +45,13 @@ export function Warning() {
     joined: state.room.voters,
     phones: attendanceOf(state, item).exposed_phones ?? 0,
     received: tallyOf(state, item.id)?.ballots ?? 0,
-    groups: joinFacts(...rareWeights(state, item).map(({ name }) => i18n.pick(name).text)),
   });
   /** @param {() => unknown} action */
   async function perform(action) {
     setBusy(true);
     await Promise.resolve(action()).finally(() => setBusy(false));
   }
-  const offered = alternatives(desk, warning, () => desk.change({ passed: [...ui.passed, keyOf(warning)] })),
+  const offered = alternatives(desk, warning),
     list = offered.map(([act, key, action]) => ({ act, label: t(key), off: busy, run: () => perform(action) }));
   return (
     <>
@@ -71,8 +65,8 @@ export function Warning() {
   );
 }
 
-/** @param {Desk} desk @param {Found} warning @param {() => void} dismiss @returns {Alternative[]} */
-function alternatives(desk, { kind, item }, dismiss) {
+/** @param {Desk} desk @param {Found} warning @returns {Alternative[]} */
+function alternatives(desk, { kind, item }) {
   const replace = (/** @type {Partial<Found['item']>} */ changes) => () =>
     desk.perform({ do: 'replace', item: item.id, what: withSafeIds(definitionOf(item, changes), item) });
   /** @param {string} label @returns {Alternative} */
@@ -82,17 +76,8 @@ function alternatives(desk, { kind, item }, dismiss) {
   // "Keep it open" and "Close anyway" are among the usual controls.
   if (kind === 'secret_papers') return [];
   if (kind === 'secret_close') return [again('close_ask_again')];
-  if (kind === 'secret_timer')
-    return [
-      ['keep-open', 'keep_open_no_timer', () => desk.perform({ do: 'countdown', item: item.id, seconds: 0 })],
-      again('close_ask_again'),
-    ];
-  const is_editable = isEditable(desk.state, item),
-    hide = is_editable
-      ? replace({ results: 'hidden', batch: undefined })
-      : () => desk.perform({ do: 'hide', item: item.id });
-  const equalise = replace({ params: { ...item.params, group_weights: {}, group_mode: undefined } });
-  /** @type {Alternative[]} */
-  const equal = kind === 'live_weight' && is_editable ? [['equal-weights', 'equal_weights', equalise]] : [];
-  return [['hide-live', 'display_hidden', hide], ...equal, ['keep-live', 'keep_live', dismiss]];
+  return [
+    ['keep-open', 'keep_open_no_timer', () => desk.perform({ do: 'countdown', item: item.id, seconds: 0 })],
+    again('close_ask_again'),
+  ];
 }

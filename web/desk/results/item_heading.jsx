@@ -3,19 +3,17 @@
 import { isAnnounced } from '../../shared/announced.js';
 import { describeRound } from '../../shared/current_round.js';
 import { isByTables } from '../../shared/projects.js';
-import { tooFewAnswersText } from '../../shared/result_status.js';
+import { tooFewAnswersText, waitsForClose } from '../../shared/result_status.js';
 import { ruleParts } from '../../shared/rules.js';
 import { badgeText, secrecyOf } from '../../shared/secrecy.js';
 import { tallyOf } from '../../shared/store.js';
 import { useDesk } from '../components/context.js';
 import { joinFacts } from '../components/format.js';
 import { Chip, Note, UserText } from '../components/text.jsx';
-import { displayOf } from '../editor/result_display.js';
 import { waitsWords } from '../ideas/carry.js';
 import { rareWeights } from '../state/rare_weights.js';
 import { roundOf } from '../state/ui.js';
 import { verbOf } from '../state/verbs.js';
-import { warningFor } from '../state/warnings.js';
 import { isSurvey } from '../survey/survey.js';
 
 /** @param {{item: Item, round: number}} props */
@@ -25,15 +23,10 @@ export function ItemHeading({ item, round }) {
   if (item.kind !== 'vote') return <div class="now-head stack gap-1">{title}</div>;
   const { status, is_public: is_seen, is_numbered } = describeRound(item, round),
     left = item.ends !== undefined && !isSurvey(state) ? item.ends - clock() : null,
-    display = status === 'open' && is_seen && displayOf({ ...item, results: 'live' }, state.workshop),
-    seen =
-      display === 'batches'
-        ? 'results_in_batches'
-        : display === 'at_close'
-          ? 'results_at_close'
-          : verbOf(item, is_seen ? 'results_seen' : 'results_unseen');
+    is_pending = status === 'open' && waitsForClose(item, state.workshop),
+    seen = is_pending && is_seen ? 'results_at_close' : verbOf(item, is_seen ? 'results_seen' : 'results_unseen');
   const is_public = item.secrecy === 'named' || isByTables(item) || isAnnounced(item, round),
-    rare = is_public || warningFor(state, item, false)?.kind === 'live_weight' ? [] : rareWeights(state, item),
+    rare = is_public ? [] : rareWeights(state, item),
     groups = joinFacts(...rare.map(({ name }) => i18n.pick(name).text));
   const too_few = tooFewAnswersText(i18n, state, item, tallyOf(state, item.id, round)),
     is_usual = ui.mode === 'results' && status === 'closed' && is_seen && !too_few;

@@ -14,7 +14,7 @@ import { isByTables } from '../../shared/projects.js';
 import { showsCheckCode } from '../../shared/purpose.js';
 import { asksForReasons } from '../../shared/reasons.js';
 import { remarksOf } from '../../shared/remarks.js';
-import { isWithheld, staysHidden } from '../../shared/result_status.js';
+import { heldBackText, isWithheld, staysHidden, waitsForClose } from '../../shared/result_status.js';
 import { isSealed } from '../../shared/secrecy.js';
 import { toneOf, verdictText } from '../../shared/sheet.js';
 import { tallyOf } from '../../shared/store.js';
@@ -66,7 +66,9 @@ export function VoteResult({ item: planned, tools = [] }) {
   // In Results, the marks on the rows give the winners, so only a screen reader gets their list.
   const only_lists_winners =
     ui.mode === 'results' && shown && !!rows && tally?.sheet?.says?.every(({ say }) => say === 'adopted');
-  const is_growing = status === 'open' && !isSealed(item),
+  const is_pending = status === 'open' && !isSealed(item) && waitsForClose(item, state.workshop),
+    held_back = is_pending ? t('results_at_close') : heldBackText(i18n, item, tally && { ...tally, since: undefined });
+  const is_growing = status === 'open' && !isSealed(item) && !is_pending,
     heading = by_tables ? 'working_groups' : final ? 'result' : is_growing ? 'so_far' : 'the_options';
   const is_cut = (shown && !!result?.untold) || (!is_waiting && !by_tables && tally?.short),
     why_cut = final && tally?.short ? 'whole_coming' : result?.untold ? 'untold' : 'short_tally';
@@ -132,6 +134,7 @@ export function VoteResult({ item: planned, tools = [] }) {
       {as_tables && tally && <ResultTables item={item} tally={tally} final={final} ranked={ranked} />}
       {by_group && <GroupTable item={item} groups={tally?.groups ?? []} shown={shown} />}
       <footer class="live-foot row">
+        {held_back && <Note class="remark soft" data-held-back="" text={held_back} />}
         {shown &&
           result &&
           remarksOf(i18n, item, result)

@@ -1,15 +1,13 @@
-// Which warning applies to a vote: a secret one whose responses would stay hidden, or a live one that could expose a ballot. Pure.
+// Which warning applies to a vote whose secret responses would stay hidden or be exposed. Pure.
 
-import { isByTables } from '../../shared/projects.js';
 import { isWithheld, secretBallotsIn } from '../../shared/result_status.js';
 import { itemsInOrder, tallyOf } from '../../shared/store.js';
-import { rareWeights } from './rare_weights.js';
 import { isWaitingForOptions } from './steps.js';
 import { attendanceOf } from './turnout.js';
 
 /**
  * @typedef {object} Warning
- * @property {'secret_open'|'secret_close'|'secret_timer'|'secret_papers'|'withheld'|'live_weight'|'live_small'} kind
+ * @property {'secret_open'|'secret_close'|'secret_timer'|'secret_papers'|'withheld'} kind
  * @property {Item} item the vote that it is about
  */
 
@@ -36,7 +34,7 @@ export function warningFor(state, item, closing) {
   if (source && needsAskingAgain(state, source)) return { kind: 'withheld', item: source };
   // A survey's respondents come after it opens, and the dialog that ends it has its own warning.
   if (item.kind !== 'vote' || state.workshop?.self_paced) return null;
-  const kind = item.secrecy === 'secret' ? secretWarning(state, item, closing) : liveWarning(state, item);
+  const kind = item.secrecy === 'secret' ? secretWarning(state, item, closing) : null;
   return kind && { kind, item };
 }
 
@@ -58,17 +56,4 @@ function needsAskingAgain(state, item) {
   return !items
     .slice(items.indexOf(item) + 1)
     .some((later) => later.kind === 'vote' && later.secrecy !== 'secret' && JSON.stringify(later.title) === title);
-}
-
-/** Without an explicit `batch` the server protects both cases itself. @param {State} state @param {Item} item @returns {Warning['kind'] | null} */
-function liveWarning(state, item) {
-  const is_live = item.status === 'waiting' ? item.results === 'live' : item.status === 'open' && item.revealed;
-  if (!is_live || item.batch === undefined || item.secrecy === 'named' || isByTables(item) || item.method === 'number')
-    return null;
-  if (rareWeights(state, item).length > 0) return 'live_weight';
-  // People are still arriving while the projector shows how to join.
-  if (item.status === 'waiting' && state.stage.view === 'join') return null;
-  // Somebody who tries Sawt alone has nobody to hide from.
-  const { voters } = state.room;
-  return voters > 1 && voters < limitOf(state) && item.batch < voters ? 'live_small' : null;
 }

@@ -52,14 +52,15 @@ export const startSteps = (questions, deadline) =>
     .filter(({ open, countdown }) => open || countdown);
 
 /**
- * In a secret vote, answers and skips cannot be told apart until it closes; then `skipped` is null.
+ * Answers and skips cannot be told apart while a result is secret or holds ballots back; then `skipped` is null.
  * @param {State} state @param {Item} item
  * @returns {{answered: number, skipped: number | null, not_reached: number}}
  */
 export function questionProgress(state, item) {
   const tally = tallyOf(state, item.id),
     ballots = tally?.ballots ?? 0,
-    turnout = item.secrecy === 'secret' && item.status !== 'closed' ? undefined : tally?.result?.turnout;
+    is_partial = item.status !== 'closed' && (item.secrecy === 'secret' || tally?.needs !== undefined),
+    turnout = is_partial ? undefined : tally?.result?.turnout;
   return {
     answered: turnout?.counted ?? ballots,
     skipped: turnout?.empty ?? (ballots === 0 ? 0 : null),

@@ -3,7 +3,6 @@
 
 import { describeRound } from '../../shared/current_round.js';
 import { asItStands, isVoid } from '../../shared/annulled.js';
-import { isBatched } from '../../shared/batches.js';
 import { chartOf, isRanked } from '../../shared/chart_model.js';
 import { createDecision, hasVerdict } from '../../shared/decision.js';
 import { el, keyed, setAttr, setShown, setText, setWords } from '../../shared/dom.js';
@@ -12,9 +11,16 @@ import { historyLine, screenNoticesOf } from '../../shared/notices.js';
 import { toNumber } from '../../shared/numbers.js';
 import { abstentionsIn } from '../../shared/paper.js';
 import { showsCheckCode } from '../../shared/purpose.js';
-import { ballotsCast, coverageText, includesBallot, isWithheld, pendingText } from '../../shared/result_status.js';
+import {
+  ballotsCast,
+  coverageText,
+  heldBackText,
+  includesBallot,
+  isWithheld,
+  pendingText,
+} from '../../shared/result_status.js';
 import { verdictText } from '../../shared/sheet.js';
-import { tallyOf, withoutEmptyResult } from '../../shared/store.js';
+import { tallyOf } from '../../shared/store.js';
 import { turnoutText } from '../../shared/turnout_text.js';
 import { checkOf, createCode } from '../parts.js';
 import { createSegments } from '../segments.js';
@@ -39,6 +45,7 @@ export function createResults(context) {
     base = el('p', { class: 'soft small num', 'data-base': '' }),
     history = el('p', { class: 'soft small', 'data-history': '' }),
     coverage = el('p', { class: 'notice', 'data-coverage': '' }),
+    held_back = el('p', { class: 'soft small', 'data-held-back': '' }),
     none = el('p', { class: 'soft', 'data-pending': '' });
   const receipt = createCode('receipt'),
     check = createCode('check'),
@@ -63,6 +70,7 @@ export function createResults(context) {
     scope.root,
     place,
     breakdown.root,
+    held_back,
     base,
     history,
     codes,
@@ -91,9 +99,8 @@ export function createResults(context) {
     /** @param {State} state @param {Item} plan @param {number} round @param {Mine|null} mine @param {boolean} [has_receipt] the view shows it elsewhere */
     update(state, plan, round, mine, has_receipt = false) {
       const item = asItStands(plan, round),
-        received = tallyOf(state, item.id, round),
-        { is_final: final, is_public } = describeRound(item, round),
-        tally = received && !final && isBatched(state, item) ? withoutEmptyResult(received) : received;
+        tally = tallyOf(state, item.id, round),
+        { is_final: final, is_public } = describeRound(item, round);
       const result = is_public ? tally?.result : undefined;
       notices.update(item, round);
       const decided = hasVerdict(item, tally) && result?.decision && !result.sheets ? tally : null; // among ideas and projects nothing is decided
@@ -115,8 +122,10 @@ export function createResults(context) {
         () => el('p'),
         (node, at) => setWords(node, i18n.pick(paragraphs[at])),
       );
-      setText(coverage, result && tally ? coverageText(i18n, state, item, tally, ballotsCast(state, item, tally)) : '');
+      setText(coverage, result && tally ? coverageText(i18n, item, tally, ballotsCast(state, item, tally)) : '');
       setShown(coverage, coverage.textContent !== '');
+      setText(held_back, result ? heldBackText(i18n, item, tally) : '');
+      setShown(held_back, held_back.textContent !== '');
       setShown(none, !result);
       setText(none, pending || i18n.t(isVoid(item, round) ? 'history_hidden' : 'no_result'));
       setText(base, result && tally ? baseText(i18n, item, tally, final) : '');

@@ -20,7 +20,9 @@ export const lengthOfValue = ({ chart }, value) => toNumber(value) / (toNumber(c
 export const lengthOf = (told, id) => (told.chart.scale ? told.row(id).length : lengthOfValue(told, valueOf(told, id)));
 
 /** The required majority as a share of the base; null where there is none. @param {Told} told */
-export function majorityOf({ item, result: { decision, base, scores } }) {
+export function majorityOf({ item, ballots, params, result: { decision, base, scores, turnout } }) {
+  // A majority of the ballots in a live chart is lower than that of all ballots, if some are held back.
+  if (turnout.ballots < ballots && params.majority_of !== 'members') return null;
   // What a quorum or the minimum for secrecy needs is ballots and not votes for an option.
   if (!decision?.needed || ['no-quorum', 'withheld'].includes(decision.is) || compare(base.value, 0) <= 0) return null;
   // The line is for the votes in favour. If those against reach it, they would seem to have passed.

@@ -2,7 +2,7 @@ import { describeRound } from '../../shared/current_round.js';
 import { roomHistoryLine } from '../../shared/notices.js';
 import { badgeText, secrecyOf } from '../../shared/secrecy.js';
 import { showsCheckCode } from '../../shared/purpose.js';
-import { coverageText } from '../../shared/result_status.js';
+import { coverageText, heldBackText } from '../../shared/result_status.js';
 import { useProjector } from '../context.js';
 import { factsOf, pendingQuorumText } from '../facts.js';
 import { isLookingBack, statusOf } from '../heading.js';
@@ -19,7 +19,7 @@ function VoteStatus({ scene, state, since }) {
     { text, is } = statusOf(i18n, scene),
     secrecy = badgeText(i18n, item),
     quorum = pendingQuorumText(i18n, scene),
-    coverage = has_chart && item && tally && coverageText(i18n, state, item, tally, tally.ballots + since);
+    coverage = has_chart && item && tally && coverageText(i18n, item, tally, tally.ballots + since);
   return (
     <>
       {coverage && (
@@ -54,7 +54,8 @@ export function StatusLine({ scene, state, since, children }) {
   const { i18n } = useProjector();
   const { workshop, room } = state,
     { item, check, ends } = scene,
-    history = roomHistoryLine(i18n, item, scene.round);
+    history = roomHistoryLine(i18n, item, scene.round),
+    held_back = scene.has_chart && item ? heldBackText(i18n, item, scene.tally) : '';
   return (
     <footer class="status-line">
       {item?.kind === 'vote' && <VoteStatus scene={scene} state={state} since={since} />}
@@ -75,9 +76,18 @@ export function StatusLine({ scene, state, since, children }) {
         {ends !== null && <Countdown ends={ends} seconds={state.items[item?.id ?? '']?.seconds} />}
         <Logos branding={workshop?.branding} size="small" />
       </div>
-      {history && (
-        <p class="history-line" data-history="" style={{ '--characters': history.length }}>
-          {history}
+      {(history || held_back) && (
+        <p
+          class="margin-line"
+          data-both={history && held_back ? '' : undefined}
+          style={{ '--characters': Math.max(history.length, held_back.length) }}
+        >
+          {history && (
+            <span class="history-line" data-history="">
+              {history}
+            </span>
+          )}{' '}
+          {held_back && <span data-held-back="">{held_back}</span>}
         </p>
       )}
     </footer>

@@ -425,7 +425,7 @@ test('a vote that takes options keeps its batch, and a new one follows its sourc
     waiting = stateOf(two, { ...priorities, results: 'live', batch: 7 });
   assert.deepEqual(display(waiting, begun(waiting)), ['live', 7]);
   for (const [results, batch] of [
-    ['live', 1],
+    ['live', undefined],
     ['hidden', undefined],
   ]) {
     const state = stateOf({ ...two, item: { ...two.item, results } });

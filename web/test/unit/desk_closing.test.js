@@ -9,7 +9,7 @@ import { asksBeforeClosing, closingWarning } from '../../desk/state/closing.js';
 import { nextStep, stateOf } from './next_step/states.js';
 
 const STAGE = { view: 'item', item: 'v' };
-const vote = (more) => ({ id: 'v', kind: 'vote', status: 'open', round: 1, revealed: true, batch: 1, ...more });
+const vote = (more) => ({ id: 'v', kind: 'vote', status: 'open', round: 1, revealed: true, secrecy: 'named', ...more });
 
 function asks(item, { cut_off, ...attendance }) {
   const tallies = { 'v/1': { ballots: attendance.voted, attendance } };
@@ -41,7 +41,7 @@ test('the next step moves past a live poll, unless closing has more to show', ()
   const end = { id: 'end', kind: 'slide' },
     step = (item, rest = [end], stage = STAGE) => nextStep(item, stage, [item, ...rest]).do;
   assert.equal(step(vote()), 'show');
-  for (const more of [{ decides: true }, { revealed: false }, { batch: undefined }, { method: 'number' }])
+  for (const more of [{ decides: true }, { revealed: false }, { secrecy: 'pseudonymous' }, { method: 'number' }])
     assert.equal(step(vote(more)), 'close', JSON.stringify(more));
   assert.equal(step(vote(), []), 'close');
   assert.equal(step(vote(), [end], { ...STAGE, frozen: true }), 'close');

@@ -33,7 +33,6 @@ test('a pasted list becomes an item of the agenda', () => {
     role: 'poll',
     params: {},
     results: 'live',
-    batch: 1,
     decides: false,
     options: [
       { id: 'o1', text: 'One' },
@@ -68,7 +67,6 @@ test('the rules of each method, and what is wrong with them', () => {
       role: 'poll',
       params: { max_words: 3, merge_ta_marbuta: true },
       results: 'live',
-      batch: 1,
     },
     'words have no options',
   );

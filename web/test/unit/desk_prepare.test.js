@@ -103,10 +103,6 @@ test('a half-written item names what is missing', () => {
   assert.deepEqual(mistakes(draftOf(vote({ options: [...options, { id: 'c', text: '', detail: 'D' }] }))), ['options']);
   assert.deepEqual(mistakes(draftOf(vote({ method: 'pb_mes' }))), ['cost-a', 'cost-b', 'budget']);
   assert.deepEqual(mistakes(draftOf({ id: 's', kind: 'slide', title: 'T', questions: 21 })), ['questions']);
-  assert.deepEqual(
-    [0, 1, 2, 1000, 1001].map((batch) => mistakes(draftOf(vote({ batch }))).length),
-    [1, 0, 0, 0, 1],
-  );
 });
 
 test('a secret vote is saved without live results', () => {

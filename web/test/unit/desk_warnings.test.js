@@ -59,33 +59,6 @@ test('asking again closes the vote, adds an anonymous copy and points waiting vo
   assert.deepEqual([replace.item, replace.what.carries, replace.what.batch], ['next', 'copy', 1]);
 });
 
-test('a room is not called small while people are still joining', () => {
-  const live = vote({ results: 'live', batch: 1 }),
-    joining = { voters: 2, view: 'join' };
-  assert.equal(kindOf(live, joining), undefined);
-  assert.equal(kindOf({ ...live, status: 'open', revealed: true }, joining), 'live_small');
-});
-
-test('a live vote warns of a very small group or a rare weight, unless the server hides single ballots', () => {
-  const live = vote({ results: 'live', batch: 1 });
-  assert.deepEqual(
-    [1, 2, 4, 5].map((voters) => kindOf(live, { voters })),
-    [undefined, 'live_small', 'live_small', undefined],
-  );
-  const groups = [
-    { id: 'makers', voters: 20 },
-    { id: 'funder', voters: 1, weight: '3/2' },
-  ];
-  assert.equal(kindOf(live, { voters: 21, groups }), 'live_weight');
-  for (const more of [
-    { batch: undefined },
-    { results: 'hidden' },
-    { secrecy: 'named' },
-    { status: 'open', revealed: false },
-  ])
-    assert.equal(kindOf({ ...live, ...more }, { voters: 21, groups }), undefined);
-});
-
 test('a waiting vote warns of options whose source was annulled or hidden after they were carried', () => {
   const round = (more) => ({ status: 'closed', rounds: [{ round: 1, status: 'closed', ...more }] });
   const sources = [

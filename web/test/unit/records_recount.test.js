@@ -172,9 +172,17 @@ test('rows equal wall, also while a round is open and more ballots have come sin
       ['first', 2, []],
     ],
   );
-  const kinds = compareRounds(replay(later.join('\n')), wall())[1].differences.map(({ what }) => what);
+  const kindsAfter = (lines) => compareRounds(replay(lines.join('\n')), wall())[1].differences.map(({ what }) => what);
+  assert.deepEqual(
+    [...new Set(kindsAfter(later))],
+    ['ballots', 'attendance'],
+    'only the turnout of an open round is compared',
+  );
+  const closed = kindsAfter(
+    log([...events, ballot('late', 'B', { round: 2 }), { type: 'close', item: 'first', round: 2 }]),
+  );
   for (const what of ['ballots', 'decision', 'score', 'winners', 'ranking', 'tie', 'base', 'turnout-ballots', 'figure'])
-    assert.ok(kinds.includes(what), what);
+    assert.ok(closed.includes(what), what);
 });
 
 test('every number that differs is named with both values', () => {

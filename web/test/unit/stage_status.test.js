@@ -1,7 +1,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { ballotsCast, coverageText, includesBallot, pendingText, staysHidden } from '../../shared/result_status.js';
+import {
+  ballotsCast,
+  coverageText,
+  heldBackText,
+  includesBallot,
+  pendingText,
+  staysHidden,
+} from '../../shared/result_status.js';
 import { figuresText } from '../../stage/facts.js';
 import { createLanguageChoice } from '../../stage/language.js';
 
@@ -23,50 +30,49 @@ const tallyOf = (shown, ballots, more) => ({
 const pending = (tally, item = live, groups = []) =>
   pendingText(i18n, stateOf(10, { workshop: { groups } }), item, { round: 1, ...tally });
 
-test('the first batch waits only for votes that somebody can cast', () => {
-  assert.equal(pending({ ballots: 3, needs: 7 }), 'needs_first 7');
-  assert.equal(pending({ ballots: 3, needs: 8 }), 'results_at_close');
-  assert.equal(pending({ ballots: 3, needs: 7, attendance: { of: 9 } }), 'results_at_close');
-  assert.equal(pending(tallyOf(2, 2)), '');
-  assert.equal(pending({ ballots: 3, needs: 7 }, { ...live, revealed: false }), '');
+test('a live chart says when it starts, and then how many ballots it holds back', () => {
+  const text = (tally, item = live) => heldBackText(i18n, item, tally);
+  assert.equal(text(tallyOf(0, 0, { needs: 3 })), 'chart_starts 3');
+  assert.equal(text(tallyOf(0, 2, { needs: 1 })), 'chart_starts 3');
+  assert.equal(text(tallyOf(11, 13, { needs: 1 })), 'chart_holds 2');
+  assert.equal(text(tallyOf(2, 2)), '');
+  assert.equal(text(tallyOf(11, 13, { needs: 1, since: 4 })), '', 'frozen');
+  assert.equal(text(tallyOf(11, 13, { needs: 1 }), { ...live, status: 'closed' }), '');
 });
 
-test('a chart that lacks ballots says how many it shows, and what brings the rest', () => {
-  const batch = tallyOf(5, 14, { needs: 1 }),
-    frozen = stateOf(20, { stage: { item: 'vote', frozen: true } });
-  assert.equal(coverageText(i18n, stateOf(15), live, batch, 14), 'chart_covers 5 14 needs_next 1');
-  assert.equal(coverageText(i18n, stateOf(14), live, batch, 14), 'chart_covers 5 14 rest_at_close');
-  assert.equal(coverageText(i18n, stateOf(14), { ...live, status: 'closed' }, batch, 14), 'chart_covers 5 14');
-  assert.equal(coverageText(i18n, frozen, live, batch, 17), 'chart_covers 5 17');
-  assert.equal(coverageText(i18n, stateOf(14), live, tallyOf(14, 14), 14), '');
+test('a frozen or outdated chart says how many ballots it shows', () => {
+  assert.equal(coverageText(i18n, live, tallyOf(12, 14, { needs: 1 }), 14), '');
+  assert.equal(coverageText(i18n, { ...live, status: 'closed' }, tallyOf(12, 14), 14), 'chart_covers 12 14');
+  assert.equal(coverageText(i18n, live, tallyOf(12, 14, { since: 3 }), 17), 'chart_covers 12 17');
+  assert.equal(coverageText(i18n, live, tallyOf(14, 14, { since: 0 }), 14), '');
 });
 
-test('between batches and during a freeze, a phone takes the number of ballots from the room', () => {
+test('during a freeze, a phone takes the number of ballots from the room', () => {
   const state = stateOf(14, { room: { item: 'vote', voted: 14 } }),
-    unbatched = { ...live, batch: 1 };
-  assert.equal(ballotsCast(state, live, tallyOf(5, 10)), 14);
-  assert.equal(ballotsCast(state, unbatched, tallyOf(10, 10, { since: 0 })), 14);
-  assert.equal(ballotsCast(state, unbatched, tallyOf(13, 13)), 13);
-  assert.equal(ballotsCast(state, { ...live, id: 'other' }, tallyOf(5, 10)), 10);
+    frozen = tallyOf(10, 10, { since: 0 });
+  assert.equal(ballotsCast(state, live, frozen), 14);
+  assert.equal(ballotsCast(state, live, tallyOf(13, 13)), 13);
+  assert.equal(ballotsCast(state, { ...live, id: 'other' }, frozen), 10);
 });
 
 test('my vote is marked only on a chart that is certain to include it', () => {
   const includes = (item, tally, more) =>
     includesBallot(stateOf(14, more), { ...live, ...item }, tallyOf(9, 9, tally), { entry: 40 });
-  assert.ok(includes({ batch: 1 }));
+  assert.ok(includes({}));
   assert.ok(includes({ status: 'closed' }));
-  assert.ok(!includes({}), 'in batches');
-  assert.ok(!includes({ batch: 1, method: 'number' }), 'numbers are always in batches');
-  assert.ok(!includes({ batch: 1 }, { since: 0 }), 'frozen');
-  assert.ok(!includes({ batch: 1 }, { entry: 39 }), 'older than my ballot');
+  assert.ok(!includes({}, { needs: 3 }), 'a change may be held back');
+  assert.ok(!includes({}, { since: 0 }), 'frozen');
+  assert.ok(!includes({}, { entry: 39 }), 'older than my ballot');
   assert.ok(!includes({ status: 'closed' }, { ballots: 10 }), 'not yet counted');
   assert.ok(!includes({ status: 'closed' }, {}, { you: { left_out: ['vote/1'] } }), 'excluded');
 });
 
-test('a weighted vote without a batch says that results come at the close', () => {
+test('a weighted vote and a number question say that results come at the close', () => {
   const groups = [{ id: 'funder', weight: 2 }];
   assert.equal(pending({ ballots: 30 }, live, groups), 'results_at_close');
-  assert.equal(pending({ ballots: 0 }, { ...live, batch: 1 }, groups), '');
+  assert.equal(pending({ ballots: 30 }, { ...live, method: 'number' }), 'results_at_close');
+  assert.equal(pending({ ballots: 30 }, { ...live, revealed: false }, groups), '');
+  assert.equal(pending({ ballots: 0 }, { ...live, secrecy: 'named' }, groups), '');
 });
 
 test('a secret vote with too few responses promises no result', () => {

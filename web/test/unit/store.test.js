@@ -163,17 +163,3 @@ test('a snapshot of questions replaces an older one and never a newer one', () =
   assert.equal(reduce(second, snapshot(6)), second);
   assert.deepEqual(reduce(second, { type: 'asked', asked: [] }).asked, []);
 });
-
-test('a reopened vote drops an empty result that newer ballots have outdated', () => {
-  const resultAfter = (result, more) => {
-    const tally = { item: 'a', round: 1, entry: 11, ballots: 6, result, ...more };
-    const told = tallyOf(reduce(reduce(empty, welcome()), { type: 'tally', ...tally }), 'a', 1).result;
-    assert.equal(tallyOf(reduce(empty, welcome({ tallies: [tally] })), 'a', 1).result, told);
-    return told;
-  };
-  const [none, five] = [0, 5].map((ballots) => ({ turnout: { ballots } }));
-  assert.equal(resultAfter(none, { needs: 4 }), undefined);
-  assert.equal(resultAfter({ turnout: { ballots: 3 }, answers_needed: 5 }, { needs: 4 }), undefined);
-  assert.equal(resultAfter(five, { needs: 4 }), five);
-  assert.equal(resultAfter(none, { ballots: 0 }), none);
-});

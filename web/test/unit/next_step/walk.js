@@ -195,7 +195,12 @@ export async function walk(server, seed, seen) {
   async function askQuickQuestion() {
     const id = `quick-${history.length}`,
       after = itemsBeforeQuickQuestion(desk.state, desk.ui, current()).pop(),
-      what = vote(id, 'plurality', { decides: false, results: 'live', batch: 1, options: optionsOf(['yes', 'no']) });
+      what = vote(id, 'plurality', {
+        decides: false,
+        results: 'live',
+
+        options: optionsOf(['yes', 'no']),
+      });
     await desk.perform({ do: 'add', what, after });
     if (!after) await desk.perform({ do: 'move', item: id });
     await commands.open(desk.state.items[id]);
