@@ -25,11 +25,11 @@ fuzz() {
     local seconds=${1:-3600} only=${2:-}
     [ "$only" != sockets ] || only=requests
     [[ $seconds =~ ^[0-9]+$ ]] || fail "for how long? ./dev fuzz 600"
-    [[ $only =~ ^(count|formats|jpeg|requests|files|rooms)?$ ]] || fail "there is no target $only: count, formats, jpeg, requests, files or rooms"
+    [[ $only =~ ^(count|formats|jpeg|requests|channel|files|rooms)?$ ]] || fail "there is no target $only: count, formats, jpeg, requests, channel, files or rooms"
     install_missing "${build_packages[@]}" clang
     ! uses_apt || install_missing "libclang-rt-$(clang -dumpversion | cut -d . -f 1)-dev" # the fuzzer of that clang
     cmake --preset fuzz
-    cmake --build build/fuzz --target count_fuzz formats_fuzz jpeg_fuzz request_fuzz file_fuzz room_fuzz
+    cmake --build build/fuzz --target count_fuzz formats_fuzz jpeg_fuzz request_fuzz channel_fuzz file_fuzz room_fuzz
     if [ "${only:-count}" = count ]; then
         mkdir -p build/fuzz/corpus/count
         find tests/counting/cases -type f -size -5k -exec cp -t build/fuzz/corpus/count {} +
@@ -38,6 +38,7 @@ fuzz() {
     [ "${only:-formats}" != formats ] || fuzz_target formats_fuzz formats "$seconds"
     [ "${only:-jpeg}" != jpeg ] || fuzz_target jpeg_fuzz jpeg "$seconds"
     [ "${only:-requests}" != requests ] || fuzz_target request_fuzz requests "$seconds"
+    [ "${only:-channel}" != channel ] || fuzz_target channel_fuzz channel "$seconds"
     [ "${only:-files}" != files ] || fuzz_target file_fuzz files "$seconds"
     [ "${only:-rooms}" != rooms ] || fuzz_target room_fuzz rooms "$seconds"
 }

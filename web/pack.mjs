@@ -32,7 +32,7 @@ const { gzipAsync } = createRequire(import.meta.url)('@gfx/zopfli');
 
 const web = dirname(fileURLToPath(import.meta.url));
 const pageNames = ['phone', 'stage', 'desk', 'records', 'check'];
-const lentCode = ['@noble/hashes', '@noble/curves', '@noble/ciphers', 'preact', 'd3-cloud', 'culori']; // packed into the pages
+const lentCode = ['@noble/hashes', '@noble/curves', 'tweetnacl', 'preact', 'd3-cloud', 'culori']; // packed into the pages
 const SAMPLE_FILES = {
   'story.json': 'agendas/hebron-story.json',
   'tour.json': 'agendas/hebron-sample.json',

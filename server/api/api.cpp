@@ -12,6 +12,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <set>
 
 namespace sawt::hall {
 
@@ -24,6 +25,21 @@ constexpr std::string_view socket_path = "/ws/";
 core::round_id round_in(std::string_view query) {
     const auto round = std::min<entry_number>(number_in(query, "round").value_or(1), 0xffffffffu);
     return {net::query_value(query, "item").value_or(""), static_cast<round_number>(round)};
+}
+
+// As the server makes them: 128 bits in base64url.
+bool is_page_key(std::string_view text) {
+    std::array<unsigned char, 16> bytes{};
+    core::from_base64url(text, bytes);
+    return core::to_text(bytes) == text;
+}
+
+std::optional<core::page_keys> keys_in(const net::request& asked) {
+    const auto key = [&](const char* role) { return text_in_body(asked, role).value_or(""); };
+    core::page_keys fresh{key("facilitator"), key("stage"), key("organiser")};
+    const std::set<std::string> different{fresh.facilitator, fresh.stage, fresh.organiser};
+    if (different.size() < 3 || !std::ranges::all_of(different, is_page_key)) return std::nullopt;
+    return fresh;
 }
 
 // Answers with what the room has found, or says what it does not know.
@@ -39,7 +55,7 @@ api::api(hall& rooms, std::string admin_key, const net::http_server& server, des
     : rooms_(rooms),
       admin_key_(std::move(admin_key)),
       numbers_(to_hex(rooms.key_for("numbers"))),
-      exchange_(rooms.key_for("exchange")),
+      request_keys_(auth::key_pair::from_seed(rooms.key_for("requests"))),
       server_(server),
       join_address_(address),
       app_(app),
@@ -48,8 +64,8 @@ api::api(hall& rooms, std::string admin_key, const net::http_server& server, des
 // A ticket is the number, a dot, and the answer to the number, the method, the address and the body: who hears
 // a request begin can put no other behind its head.
 bool api::shows(const net::request& asked, const std::function<bool(const core::shown_key&)>& fits) {
+    if (!has_key_proof(asked)) return fits({asked.bearer, {}, {}});
     const auto cut = asked.bearer.rfind('.');
-    if (cut == std::string::npos) return fits({asked.bearer, {}, {}});
     const std::string number = asked.bearer.substr(0, cut);
     const std::string question = number + "\n" + asked.method + "\n" + asked.path +
         (asked.query.empty() ? "" : "?" + asked.query) + (asked.body.empty() ? "" : "\n" + asked.body);
@@ -71,15 +87,15 @@ std::vector<route> api::route_table() {
         {any, "/api/number", anyone, &api::number, {.online = true}},
         {get, "/metrics", admin, &api::metrics},
         {get, "/plan/CODE", long_code, &api::plan, {.method_first = true, .online = true}},
-        {get, "/api/workshops", viewer, &api::list_workshops},
-        {post, "/api/workshops", manager, &api::found},
-        {post, "/api/sample", admin, &api::add_sample},
+        {get, "/api/workshops", viewer, &api::list_workshops, {.has_secrets = true}},
+        {post, "/api/workshops", manager, &api::found, {.has_secrets = true}},
+        {post, "/api/sample", admin, &api::add_sample, {.has_secrets = true}},
         {get, "/api/projects", viewer, &api::list_projects},
         {get, "/api/projects.docx", viewer, &api::joint_report},
-        {get, "/api/access", admin, &api::list_access},
+        {get, "/api/access", admin, &api::list_access, {.has_secrets = true}},
         {post, "/api/workspaces", admin, &api::save_workspace},
         {post, "/api/workspaces/delete", admin, &api::delete_workspace},
-        {post, "/api/links", admin, &api::add_link},
+        {post, "/api/links", admin, &api::add_link, {.has_secrets = true}},
         {post, "/api/links/revoke", admin, &api::revoke_link},
         {get, "/api/watch/*", watcher, &api::image, {.online = true}},
         {get, "/api/connection", admin, &api::connection_status},
@@ -118,9 +134,9 @@ std::vector<route> api::route_table() {
         {post, workshop + "agenda.json", facilitator, &api::replace_agenda, {.when_stopped = true}},
         {post, workshop + "archive", facilitator, &api::set_archived, {.when_stopped = true}},
         {post, workshop + "unarchive", facilitator, &api::set_archived, {.when_stopped = true}},
-        {post, workshop + "keys", anyone, &api::change_keys},
-        {get, workshop + "roster", facilitator, &api::get_roster},
-        {post, workshop + "roster", facilitator, &api::post_roster},
+        {post, workshop + "keys", anyone, &api::change_keys, {.has_secrets = true}},
+        {get, workshop + "roster", facilitator, &api::get_roster, {.has_secrets = true}},
+        {post, workshop + "roster", facilitator, &api::post_roster, {.has_secrets = true}},
         {get, workshop + "attendance.xlsx", facilitator, &api::download_attendance},
         {post, workshop + "images", facilitator, &api::upload_image},
         {get, workshop + "images/*", anyone, &api::image, {.online = true}},
@@ -128,7 +144,7 @@ std::vector<route> api::route_table() {
         {post, workshop + "cast", voter, &api::cast, {.online = true}},
         {get, workshop + "questions", team, &api::list_questions},
         {post, workshop + "questions", voter, &api::post_question, {.online = true}},
-        {get, workshop + "cards", facilitator, &api::list_cards},
+        {get, workshop + "cards", facilitator, &api::list_cards, {.has_secrets = true}},
         {get, workshop + "results", onlooker, &api::results},
         {get, workshop + "round", anyone, &api::whole_round},
         {get, workshop + "checkpoint", participant, &api::checkpoint, {.online = true}},
@@ -201,15 +217,6 @@ void api::no_route(const net::request& asked, room_host*, const answer& done) {
     done(net::serve_lost(asked, page) ? std::move(page) : error(404, "not-found", asked));
 }
 
-void api::number(const net::request& asked, room_host*, const answer& done) {
-    if (!reads(asked)) return no_route(asked, nullptr, done);
-    net::response r = json_response(json{{"number", numbers_.make(random_16(), now_ms())},
-        {"public", exchange_.public_key()},
-        {"modulus", letters_.modulus()}}.dump());
-    r.headers.emplace_back("Cache-Control", "no-store");
-    done(std::move(r));
-}
-
 // How many vote and when is the hall's own affair, so it takes the administrator's key.
 void api::metrics(const net::request&, room_host*, const answer& done) {
     const auto hosts = rooms_.all();
@@ -228,8 +235,9 @@ void api::change_keys(const net::request& asked, room_host* host, const answer& 
     const auto now = host->identities();
     if (!shows(asked, [&](const core::shown_key& key) { return now->opens(core::role::facilitator, key); }))
         return done(error(401, "wrong-key", asked));
-    auto fresh = exchange_.read(asked.body);
-    if (!fresh) return done(error(400, "bad-message", asked));
+    auto fresh = keys_in(asked);
+    if (!fresh)
+        return done(error(400, "bad-message", asked, "facilitator, stage and organiser must be three different keys"));
     rooms_.in_background(host->code(), [this, asked, done, now, code = host->code(), fresh = *std::move(fresh)] {
         const auto changed = rooms_.change_keys(code, now->keys().facilitator, fresh);
         if (const auto* why = std::get_if<problem>(&changed)) {
@@ -292,12 +300,6 @@ void api::checkpoint(const net::request&, room_host* host, const answer& done) {
 
 void api::prove(const net::request& asked, room_host* host, const answer& done) {
     host->query([asked, done](room_queries& room) {
-        if (const auto box = net::query_value(asked.query, "encrypted")) {
-            auto proof = room.prove_opened_privately(round_in(asked.query), *box);
-            if (const auto* why = std::get_if<refusal>(&proof))
-                return done(error(400, "bad-message", asked, why->problem));
-            return done(if_found(std::get<0>(std::move(proof)), asked));
-        }
         if (const auto code = net::query_value(asked.query, "code"))
             return done(if_found(room.prove_opened(round_in(asked.query), *code), asked));
         done(if_found(room.prove(number_in(asked.query, "entry").value_or(0)), asked));
@@ -334,7 +336,7 @@ std::unique_ptr<net::conversation> api::connected(const net::request& asked, net
         : host == nullptr                                                              ? "unknown-workshop"
                                                                                        : "";
     if (!bye.empty()) host.reset();
-    const session::terms terms{net::query_value(asked.query, "number") ? &letters_ : nullptr, asked.late, asked.last,
+    const session::terms terms{net::query_value(asked.query, "box").has_value(), asked.late, asked.last,
         host != nullptr && lacks_long_code(asked, *host), bye, language_of(asked), is_online};
     return std::make_unique<session>(socket, std::move(host), static_cast<std::uint32_t>(core), terms);
 }

@@ -3,14 +3,13 @@
 #pragma once
 
 #include "server/api/router.hpp"
+#include "server/auth/channel.hpp"
 #include "server/auth/once_numbers.hpp"
 #include "server/api/code_guard.hpp"
 #include "server/desktop/app.hpp"
 #include "server/downloads/downloads.hpp"
 #include "server/downloads/progress.hpp"
 #include "server/hall/hall.hpp"
-#include "server/auth/key_exchange.hpp"
-#include "server/auth/letter_box.hpp"
 #include "server/api/turns.hpp"
 #include "server/api/upload_store.hpp"
 #include "server/net/http.hpp"
@@ -37,9 +36,12 @@ public:
         const net::request& asked, net::websocket& socket, std::size_t core) override;
     void on_full(const crowd& found) override;
 
-private:
     using answer = std::function<void(net::response)>;
 
+    // Decrypts a request's bearer token and body, and makes `done` encrypt its reply. False if it has been refused.
+    bool decrypt(net::request& asked, answer& done);
+
+private:
     // Whether the asker shows a key that fits: itself, or by a ticket that is good for this request alone.
     bool shows(const net::request& asked, const std::function<bool(const core::shown_key&)>& fits);
     bool shows(const net::request& asked, std::string_view key) {
@@ -59,7 +61,7 @@ private:
     std::variant<core::workshop_metadata, net::response> placement_of(
         const net::request& asked, const room_host* source = nullptr) const;
 
-    // An answer with keys in it. Whoever asked with a key proof decrypts it with their own key.
+    // An answer with keys in it, unless the caller's link has been revoked meanwhile.
     net::response with_keys(const net::request& asked, std::string body, unsigned status);
 
     static std::vector<route> route_table();
@@ -89,8 +91,7 @@ private:
     void answer_created(const net::request& asked, const hall::founding& made, const answer& done);
     void duplicate(const net::request& asked, const nlohmann::json& body, const answer& done);
     bool serve_first_page(const net::request& asked, const answer& done);
-    std::optional<secret_token> voter_in(const net::request& asked);
-    std::string voter_token(const net::request& asked, const room_host& host);  // "" if it shows none
+    static std::string voter_token(const net::request& asked, const room_host& host);  // "" if it shows none
     void serve_plain(const net::request& asked, const answer& done);
 
     bool has_online_code(const net::request& asked, const std::string& code) const;
@@ -113,8 +114,7 @@ private:
     code_guard guard_;
     std::string admin_key_;
     core::once_numbers numbers_;
-    key_exchange exchange_;
-    letter_box letters_;
+    auth::key_pair request_keys_;
     const net::http_server& server_;
     join_address* join_address_;  // null if the address cannot be changed
     desktop::app* app_;

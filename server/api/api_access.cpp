@@ -61,10 +61,7 @@ std::optional<net::response> api::check_access(route_role role, const net::reque
 
 // The caller is looked up after the keys were read, so a link that was revoked meanwhile does not get the new ones.
 net::response api::with_keys(const net::request& asked, std::string body, unsigned status) {
-    const auto caller = caller_of(asked);
-    if (!caller) return error(401, "wrong-key", asked);
-    if (asked.bearer.find('.') == std::string::npos) return json_response(std::move(body), status);
-    return json_response(core::veiled_json(body, caller->key, core::to_text(random_16())), status);
+    return caller_of(asked) ? json_response(std::move(body), status) : error(401, "wrong-key", asked);
 }
 
 void api::list_access(const net::request& asked, room_host* /*unused*/, const answer& done) {

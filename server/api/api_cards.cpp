@@ -49,22 +49,17 @@ void api::list_cards(const net::request& asked, room_host* host, const answer& d
     if (count == 0 || count > (url.empty() ? cards_max : cards_per_page))
         return done(error(400, "bad-message", asked, "count must be from 1 to 2000, or to 100 with url"));
     if (url.size() > card_url_bytes_max) return done(error(400, "bad-message", asked, "url is too long"));
-    const bool is_ticket = asked.bearer.find('.') != std::string::npos;
-    host->query([this, done, first, count, url, is_ticket, identities = host->identities()](room_queries& room) {
+    host->query([this, done, first, count, url, identities = host->identities()](room_queries& room) {
         const std::vector<voting_card>& all = room.state().cards().all();
         std::vector<listed_card> page;
         for (std::uint64_t i = first - 1; i < all.size() && page.size() < count; ++i)
             page.push_back(listed_card_of(room.state(), all[i]));
         // Codes and QR codes take too long to make on an event loop.
-        rooms_.draw_page(
-            room.state().code(), [done, url, is_ticket, identities, page = std::move(page), issued = all.size()] {
-                nlohmann::json cards = nlohmann::json::array();
-                for (const listed_card& card : page) cards.push_back(card_view(card, *identities, url));
-                std::string body = nlohmann::json{{"issued", issued}, {"cards", std::move(cards)}}.dump();
-                if (is_ticket)
-                    body = core::veiled_json(body, identities->keys().facilitator, core::to_text(random_16()));
-                done(json_response(std::move(body)));
-            });
+        rooms_.draw_page(room.state().code(), [done, url, identities, page = std::move(page), issued = all.size()] {
+            nlohmann::json cards = nlohmann::json::array();
+            for (const listed_card& card : page) cards.push_back(card_view(card, *identities, url));
+            done(json_response(nlohmann::json{{"issued", issued}, {"cards", std::move(cards)}}.dump()));
+        });
     });
 }
 

@@ -50,6 +50,11 @@ inline net::response not_saving(const net::request& asked, std::string_view text
 // The error `server-error` for a download that could not be made. Its text names a full disk. May write to the disk.
 net::response export_error(const net::request& asked, boost::system::error_code why);
 
+// A key proof is a number, a dot and the proof. An encrypted request has the key itself, which may contain a dot.
+inline bool has_key_proof(const net::request& asked) {
+    return asked.box.empty() && asked.bearer.find('.') != std::string::npos;
+}
+
 // The token in /watch/TOKEN, /ws/watch/TOKEN or /api/watch/TOKEN/…; "" for any other path.
 inline std::string_view watch_token_in(std::string_view path) {
     for (const std::string_view start : {"/watch/", "/ws/watch/", "/api/watch/"})

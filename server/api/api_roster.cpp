@@ -2,7 +2,6 @@
 #include "server/api/api.hpp"
 
 #include "server/api/api_requests.hpp"
-#include "server/core/input_limits.hpp"
 #include "server/downloads/roster_store.hpp"
 #include "server/record/state/check_in.hpp"
 #include "server/export/xlsx/attendance_sheet.hpp"
@@ -17,21 +16,6 @@
 namespace sawt::hall {
 
 namespace {
-
-bool has_long_nonce(const nlohmann::json& message) {
-    const auto nonce = message.find("number");
-    return message.contains("veiled") && nonce != message.end() && nonce->is_string() &&
-        nonce->get_ref<const std::string&>().size() > core::nonce_bytes_max;
-}
-
-// The message as it is if it was sent in clear; null if it is encrypted with another key.
-nlohmann::json decrypt_roster(nlohmann::json message, const std::string& key) {
-    if (!message.contains("veiled")) return message;
-    if (!message["veiled"].is_string() || !message["number"].is_string()) return nullptr;
-    const std::string text =
-        core::unveiled(message["veiled"].get<std::string>(), key, message["number"].get<std::string>()).value_or("");
-    return parse_json(text, {.bytes_max = text.size()}).value_or(nullptr);
-}
 
 net::response refuse_roster(const net::request& asked, const exporting::roster_problem& why) {
     using kind = exporting::roster_problem::kind;
@@ -63,11 +47,7 @@ struct stored_roster {
 };
 
 stored_roster store_roster(hall& rooms, const room_host& host, const net::request& asked, std::uint64_t issued) {
-    nlohmann::json sent = parse_json(asked.body, {.bytes_max = asked.body.size()}).value_or(nullptr);
-    if (has_long_nonce(sent))
-        return error(
-            400, "bad-message", asked, "number must have at most " + std::to_string(core::nonce_bytes_max) + " bytes");
-    const nlohmann::json message = decrypt_roster(std::move(sent), host.identities()->keys().facilitator);
+    const nlohmann::json message = parse_json(asked.body, {.bytes_max = asked.body.size()}).value_or(nullptr);
     if (!message.contains("rows") || !message.contains("edition") || !message["edition"].is_number_unsigned())
         return error(400, "bad-message", asked, "the body must have edition and rows");
     auto rows = exporting::read_roster_rows(message["rows"], issued);
@@ -100,14 +80,11 @@ void log_check_ins(
 }  // namespace
 
 void api::get_roster(const net::request& asked, room_host* host, const answer& done) {
-    auto read = [this, asked, done, code = host->code(), identities = host->identities()] {
+    auto read = [this, asked, done, code = host->code()] {
         const auto found = read_roster(rooms_.log(), code);
         if (!found) return done(unreadable_roster(asked, code, found.error()));
-        std::string body =
-            nlohmann::json{{"edition", found->edition}, {"rows", exporting::roster_json(found->rows)}}.dump();
-        if (asked.bearer.find('.') != std::string::npos)
-            body = core::veiled_json(body, identities->keys().facilitator, core::to_text(random_16()));
-        done(json_response(std::move(body)));
+        done(json_response(
+            nlohmann::json{{"edition", found->edition}, {"rows", exporting::roster_json(found->rows)}}.dump()));
     };
     if (!uploads_.take(host->code(), std::move(read))) done(error(429, "too-many-messages", asked));
 }

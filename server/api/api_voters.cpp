@@ -11,7 +11,23 @@
 namespace sawt::hall {
 
 namespace {
-bool is_sealed(const net::request& asked) { return asked.bearer.size() > 256; }
+
+// A voter's bearer token is "TOKEN", "TOKEN~TABLET-KEY" or "TOKEN~TABLET-KEY~CARD".
+struct voter_credentials {
+    std::string token;
+    std::string tablet_key;
+    std::string card;
+};
+
+voter_credentials credentials_in(std::string_view bearer) {
+    const auto next_part = [&] {
+        std::string part(bearer.substr(0, bearer.find('~')));
+        bearer.remove_prefix(std::min(part.size() + 1, bearer.size()));
+        return part;
+    };
+    return {next_part(), next_part(), next_part()};
+}
+
 }  // namespace
 
 // Whoever may not know of the workshop gets the bare page, which finds out why and says it.
@@ -28,17 +44,9 @@ bool api::serve_first_page(const net::request& asked, const answer& done) {
     return true;
 }
 
-// The token, or as phones send it where there is no https.
-std::optional<secret_token> api::voter_in(const net::request& asked) {
-    if (!is_sealed(asked)) return token_in(asked.bearer);
-    auto told = letters_.open(asked.bearer, asked.path + "\n" + asked.body);
-    if (!told || !numbers_.is_good(told->number, now_ms()) || !numbers_.use(told->number, now_ms())) return {};
-    return told;
-}
-
 std::string api::voter_token(const net::request& asked, const room_host& host) {
     const auto who = host.identities();
-    const secret_token shown = voter_in(asked).value_or(secret_token{});
+    const voter_credentials shown = credentials_in(asked.bearer);
     const bool is_tablet = core::same_key(shown.tablet_key, core::tablet_key(who->keys()));
     std::string token = is_tablet ? who->tablet_token(shown.card) : std::string{};
     if (token.empty()) token = who->token_of(shown.token, is_tablet);
@@ -61,24 +69,17 @@ void api::hello(const net::request& asked, room_host* host, const answer& done) 
     auto read = core::read_posted_hello(asked.body);
     if (const auto* wrong = std::get_if<core::bad_message>(&read))
         return done(error(400, "bad-message", asked, wrong->problem));
-    auto shown = voter_in(asked);
-    if (!shown || shown->token.empty()) return done(error(401, "wrong-token", asked));
+    voter_credentials shown = credentials_in(asked.bearer);
+    if (shown.token.empty()) return done(error(401, "wrong-token", asked));
     auto& says = std::get<core::posted_hello>(read);
-    says.what.token = std::move(shown->token);
-    says.what.key = std::move(shown->tablet_key);
-    if (!shown->card.empty()) says.what.card = std::move(shown->card);
-    says.what.proof.clear();
-    says.what.secretly = true;
+    says.what.token = std::move(shown.token);
+    says.what.key = std::move(shown.tablet_key);
+    if (!shown.card.empty()) says.what.card = std::move(shown.card);
+    says.what.omits_token = true;
     says.what.is_remote = asked.is_remote;
     says.what.late = asked.late;
     says.what.last = asked.last;
-    // With the number for the next seal, so that a phone need not ask for one each time.
-    std::string next = is_sealed(asked) ? numbers_.make(random_16(), now_ms()) : std::string{};
-    host->poll(std::move(says), [done, next = std::move(next)](std::string text) {
-        net::response r = json_response(std::move(text));
-        if (!next.empty()) r.headers.emplace_back("Sawt-Number", next);
-        done(std::move(r));
-    });
+    host->poll(std::move(says), [done](std::string text) { done(json_response(std::move(text))); });
 }
 
 }  // namespace sawt::hall

@@ -71,6 +71,10 @@ private:
     void on_text(std::string_view text) override {
         if (*session_) (*session_)->on_text(text);
     }
+    void on_binary(std::string_view bytes) override {
+        if (*session_) (*session_)->on_binary(bytes);
+    }
+    [[nodiscard]] std::string encrypt(std::string_view text) const override { return (*session_)->encrypt(text); }
     void on_bad(std::uint16_t code) override {
         if (*session_) (*session_)->on_bad(code);
     }
@@ -96,6 +100,10 @@ void porch::open(hall& rooms, std::unique_ptr<api> inside) {
 }
 
 void porch::serve(net::request asked, std::function<void(net::response)> answer) {
+    if (!asked.box.empty()) {
+        if (!is_open_) return answer(later(asked));
+        if (!inside_->decrypt(asked, answer)) return;
+    }
     if (is_posted_query(asked)) {
         if (asked.body.size() > posted_query_bytes_max)
             return answer(net::error_response(net::transport_error::body_too_big, asked.accept_language, false));

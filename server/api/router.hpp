@@ -39,6 +39,7 @@ struct route_options {
     bool when_stopped = false;  // also served for a workshop that a fault has stopped
     bool desktop_only = false;  // exists only in the desktop app, and only for clients on the same computer
     bool online = false;        // also served through the port for online access
+    bool has_secrets = false;   // it carries keys, cards or names, which a key proof would leave in clear
 };
 
 struct route {
@@ -69,6 +70,9 @@ std::optional<net::response> check_request(const route& row, const net::request&
     if (row.takes(asked) || !row.options.method_first)
         if (auto refused = check_role()) return refused;
     if (!row.takes(asked)) return error(405, "wrong-method", asked);
+    if (row.options.has_secrets && has_key_proof(asked))
+        return error(
+            400, "bad-message", asked, "this route takes a bearer key or an encrypted request, not a key proof");
     if (asked.body.size() <= row.options.body_bytes_max) return std::nullopt;
     return net::error_response(net::transport_error::body_too_big, asked.accept_language);
 }

@@ -1,3 +1,3 @@
-# Nonces and key exchange, which protect keys and tokens on connections without TLS.
+# The encrypted channel and one-time numbers, which protect ballots, tokens and keys on connections without TLS.
 sawt_layer(auth)
-target_link_libraries(sawt_auth PUBLIC sawt_core PRIVATE OpenSSL::Crypto PkgConfig::SODIUM)
+target_link_libraries(sawt_auth PUBLIC sawt_core PRIVATE PkgConfig::SODIUM)

@@ -9,6 +9,7 @@
 #include "server/cli/online_port.hpp"
 #include "server/cli/serve_options.hpp"
 #include "server/cli/serve_output.hpp"
+#include "server/core/input_limits.hpp"
 #include "server/cli/terminal.hpp"
 
 #include "server/hall/hall.hpp"
@@ -142,6 +143,8 @@ int serve(const serve_options& with, const desktop_hooks* desktop) {
     if (app != nullptr || (!is_service && serves_a_room(with))) awake.emplace("Serving a workshop");
     if (app != nullptr) app->keeps_awake = awake->problem().empty();
     net::http_limits limits;
+    limits.takes_binary = true;
+    limits.message_bytes_max = core::message_bytes_max + auth::box_overhead_max;
     for (const std::string& range : with.trusted_proxies)
         limits.trusted_proxies.push_back(net::read_address_range(range).value());
     limits.connections_max = take_all_descriptors();

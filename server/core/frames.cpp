@@ -157,6 +157,7 @@ std::string newest_ballot(const visible_voter& of, const std::string& item, cons
     if (!own->ballot.empty()) {
         add_id(one, "id", own->id);
         add_json(one, "ballot", own->ballot);
+        one.append(own->spare_bytes, ' ');
     }
     add_number(one, "entry", own->entry);
     add_id(one, "code", short_code(own->leaf));
@@ -206,7 +207,6 @@ std::string welcome_frame(
         if (!who.also.empty()) add_json(text, "also", "[" + who.also + "]");
         if (!who.history.empty()) add_json(text, "history", who.history);
         if (!who.tag.empty()) add_id(text, "tag", who.tag);
-        if (!who.ballot_keys.empty()) add_json(text, "ballot_keys", who.ballot_keys);
     }
     if (!who.questions.empty()) text.append(1, ',').append(who.questions);
     add_json(text, "room", room_frame(of, here));
@@ -220,8 +220,7 @@ std::string welcome_frame(
     return text;
 }
 
-std::string change_frame(const visible_workshop& of, const applied& did, std::int64_t now_ms, std::int64_t shown_ms,
-    std::string_view ballot_keys) {
+std::string change_frame(const visible_workshop& of, const applied& did, std::int64_t now_ms, std::int64_t shown_ms) {
     json items = json::array();
     for (const std::string& id : did.items)
         if (const auto it = of.find(id)) items.push_back(item_view(*it));
@@ -237,7 +236,7 @@ std::string change_frame(const visible_workshop& of, const applied& did, std::in
     const bool may_change_head_count = did.done == deed::attendance && is_staff(of.reader());
     if (did.done == deed::agenda || did.done == deed::reset || is_archiving || may_change_head_count)
         change["workshop"] = head_view(of);
-    return with_members(change, {{"ballot_keys", ballot_keys}});
+    return change.dump();
 }
 
 std::string plan_frame(const visible_workshop& of) {
@@ -352,10 +351,9 @@ std::string refused_frame(
     return text + "}";
 }
 
-std::string number_frame(std::string_view number, std::string_view modulus) {
-    std::string text = R"({"type":"number")";
-    add_id(text, "number", number);
-    add_id(text, "modulus", modulus);
+std::string key_frame(std::string_view public_key) {
+    std::string text = R"({"type":"key")";
+    add_id(text, "public", public_key);
     return text + "}";
 }
 

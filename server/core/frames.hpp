@@ -34,7 +34,6 @@ struct guest {
     std::string_view pages;
     std::optional<reason> card_problem{};  // why the card in the hello was not accepted
     std::string questions{};               // the members for audience questions, as JSON text without braces; or ""
-    std::string ballot_keys{};             // of the open secret rounds, as JSON text; or ""
     bool is_remote = false;                // came through online access, and so cannot see the projector
     std::string also_tallies{};            // of items in `also`, with commas between them
     std::string history{};                 // as JSON text, if it was asked for; or ""
@@ -56,8 +55,8 @@ std::string common_welcome(const visible_workshop& of, const result_finder& resu
     std::span<const std::string> in = {}, welcome_scope scope = welcome_scope::current);
 std::string welcome_frame(
     const visible_workshop& of, const guest& who, const presence& here, std::int64_t now_ms, std::string_view common);
-std::string change_frame(const visible_workshop& of, const applied& did, std::int64_t now_ms, std::int64_t shown_ms = 0,
-    std::string_view ballot_keys = {});
+std::string change_frame(
+    const visible_workshop& of, const applied& did, std::int64_t now_ms, std::int64_t shown_ms = 0);
 std::string plan_frame(const visible_workshop& of);
 std::string room_frame(const visible_workshop& of, const presence& here);
 
@@ -98,8 +97,8 @@ std::string changed_ballot_frame(std::string_view item, const hash& leaf, std::s
 // `mine`: the ballot that overtook this one, as in a welcome; "" for none.
 std::string refused_frame(
     std::string_view id, std::string_view item, const refusal& why, language in, std::string_view mine = {});
-// What a page answers to in its hello, so that its key stays with it.
-std::string number_frame(std::string_view number, std::string_view modulus);
+// The first message on an encrypted socket. `public_key` is in base64.
+std::string key_frame(std::string_view public_key);
 std::string pong_frame(const ping& p, std::int64_t now_ms);
 
 // `retry_ms` absent: the client should not come back by itself.

@@ -129,8 +129,6 @@ hello read_hello(const json& from) {
     h.as = static_cast<role>(place - role_names.begin());
     h.token = maybe_text(from, "token").value_or("");
     h.key = maybe_text(from, "key").value_or("");
-    h.proof = maybe_text(from, "proof").value_or("");
-    h.sealed = maybe_text(from, "sealed").value_or("");
     h.group = maybe_text(from, "group");
     h.card = maybe_text(from, "card").value_or("");
     h.wants_questions = maybe_flag(from, "questions").value_or(false);
@@ -151,10 +149,7 @@ cast read_cast(const json& from) {
     c.id = request_id_of(from);
     c.item = id_of(from, "item");
     c.round = whole_of(from, "round");
-    if (!from.contains("ballot")) c.encrypted = maybe_text(from, "encrypted");
-    if (c.encrypted && c.encrypted->size() > encrypted_ballot_bytes_max)
-        throw wrong{"encrypted must have at most " + std::to_string(encrypted_ballot_bytes_max) + " bytes"};
-    c.ballot = c.encrypted ? "{}" : canonical_of(from, "ballot");
+    c.ballot = canonical_of(from, "ballot");
     return c;
 }
 

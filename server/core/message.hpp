@@ -36,12 +36,9 @@ struct wishes {
 
 struct hello {
     role as = role::voter;
-    std::string token;  // of a voter; "" asks for a new one
-    std::string key;    // of the other roles, and of the tablet that goes round
-    std::string proof;  // in its place: the answer to the number of this socket, which the server adds
-    std::string number;
-    std::string sealed;     // of a voter: token and key so that only this server reads them
-    bool secretly = false;  // and they were
+    std::string token;         // of a voter; "" asks for a new one
+    std::string key;           // of the other roles, and of the tablet that goes round
+    bool omits_token = false;  // the welcome does not repeat the token
     std::optional<std::string> group;
     std::optional<std::string> name;   // of a voter, without spaces around it
     std::optional<std::string> table;  // where a voter sits
@@ -63,8 +60,7 @@ struct cast {
     std::string id;
     std::string item;
     round_number round = 1;
-    std::string ballot;                      // canonical JSON; "{}" until an encrypted one has been decrypted
-    std::optional<std::string> encrypted{};  // a sealed box in base64; "" from a client that lacks the round's key
+    std::string ballot;  // canonical JSON
 };
 
 // A voter's `ask` or `upvote`. The room fills in the voter's pseudonym.

@@ -90,6 +90,8 @@ json reasons_view(const disclosure::visible_reasons& about) {
 
 void add_vote_settings(const disclosure::vote_settings& vote, json& view) {
     if (vote.as_cards) view["as"] = "cards";
+    if (vote.ballot_bytes != 0) view["ballot_bytes"] = vote.ballot_bytes;
+    if (!vote.privacy_notice.empty()) view["privacy_notice"] = vote.privacy_notice;
     if (!vote.chart.empty()) view["chart"] = vote.chart;
     if (!vote.carries.empty()) view["carries"] = vote.carries;
     if (vote.covered != nullptr)

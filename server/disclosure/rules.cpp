@@ -9,6 +9,7 @@
 #include "server/record/state/command_refusal.hpp"
 #include "server/record/state/idea_sorting.hpp"
 
+#include <sawt/ballot_limits.hpp>
 #include <sawt/plan.hpp>
 
 #include <algorithm>
@@ -54,6 +55,11 @@ bool is_frozen(const workshop& state, const item_state& it, const vote_round& ro
 
 bool sees_own_history(const workshop& state, audience who) {
     return who == audience::voter || (who == audience::tablet && !state.has_cards());
+}
+
+std::size_t padded_ballot_bytes(const item& vote) {
+    constexpr std::size_t bytes_max = 48'000;  // so that a cast fits into one message
+    return vote.ballots == secrecy::named || is_by_tables(vote) ? 0 : std::min(most_ballot_bytes(vote), bytes_max);
 }
 
 bool sees_plan_content(const workshop& state, audience who) {

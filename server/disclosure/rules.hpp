@@ -21,6 +21,10 @@ bool is_frozen(const workshop& state, const item_state& it, const vote_round& ro
 // the shared tablet does not identify its holder, because the facilitator has the tablet key and every card's digits.
 bool sees_own_history(const workshop& state, audience who);
 
+// The length to which this vote's ballots are padded on the network, so that it says nothing about their content.
+// 0 for named votes and group work.
+std::size_t padded_ballot_bytes(const item& vote);
+
 // Whether the plan comes with what the organisers added to it.
 bool sees_plan_content(const workshop& state, audience who);
 

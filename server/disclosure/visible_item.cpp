@@ -13,6 +13,16 @@ namespace sawt::disclosure {
 
 namespace {
 
+void add_ballot_privacy(const item_state& it, audience who, vote_settings& vote) {
+    const bool is_open = !it.rounds.empty() && it.now().status == item_status::open;
+    if (!is_open || (!is_participant(who) && who != audience::everyone)) return;
+    vote.ballot_bytes = padded_ballot_bytes(it.plan);
+    if (it.plan.ballots != secrecy::pseudonymous || is_by_tables(it.plan)) return;
+    const bool is_written = it.plan.method == "words";
+    if (is_written && it.now().revealed) vote.privacy_notice = "written";
+    if (!is_written && it.now().was_reopened) vote.privacy_notice = "reopened";
+}
+
 std::vector<option_source> visible_sources(const workshop& state, const option& one, audience who) {
     std::vector<option_source> all;
     for (const option_source& from : one.from) {
@@ -175,6 +185,7 @@ vote_settings visible_item::settings() const {
     if (std::adjacent_find(vote.quorums.begin(), vote.quorums.end(), std::not_equal_to<>()) == vote.quorums.end())
         vote.quorums.clear();
     vote.placeholders = placeholders_in(*state_, *item_, who_);
+    add_ballot_privacy(*item_, who_, vote);
     if (who_ == audience::assistant)
         for (const std::string& term : item_->hide_requests) vote.hide_requests.emplace(term, ballot_text{});
     if (is_staff(who_)) {

@@ -56,6 +56,8 @@ struct vote_settings {
 
     std::vector<rational> quorums{};          // by round, with 0 for none; empty if all rounds have the same
     std::vector<std::string> placeholders{};  // the ids of the options whose text is hidden
+    std::size_t ballot_bytes = 0;             // for phones while it is open: the length to which ballots are padded
+    std::string_view privacy_notice{};        // likewise: why others may see or work out an anonymous answer
 };
 
 struct visible_option {

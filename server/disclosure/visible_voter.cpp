@@ -43,6 +43,7 @@ std::optional<own_ballot> visible_voter::ballot(std::string_view item, const std
     if (!round.is_sealed) {
         own.id = kept->id;
         own.ballot = kept->ballot;
+        own.spare_bytes = std::max(padded_ballot_bytes(it->plan), own.ballot.size()) - own.ballot.size();
     }
     return own;
 }

@@ -33,8 +33,9 @@ struct own_ballot {
     entry_number entry = 0;  // 0 if a working group has edits but no ballot
     hash leaf{};
     std::string_view id{};
-    std::string_view ballot{};  // canonical JSON; "" if it is withheld, and then so is the id
-    sheet_edits edits{};        // of a working group
+    std::string_view ballot{};    // canonical JSON; "" if it is withheld, and then so is the id
+    sheet_edits edits{};          // of a working group
+    std::size_t spare_bytes = 0;  // the padding that hides the length of `ballot`
 };
 
 struct own_card {

@@ -110,7 +110,7 @@ void audience::hear(std::vector<saying> all, std::size_t room_size) {
         session* const who = find(one.number);
         if (who == nullptr) continue;  // it has left meanwhile
         // The welcome says how things stand, so what is told from now on follows it.
-        if (one.what == saying::kind::welcome) who->listen_to(listeners_of(one));
+        if (one.what == saying::kind::welcome) who->listen_to(listeners_of(one), one.to);
         std::uint32_t& questions_seen = seats_[one.number & 0xffffffffu].questions_seen;
         if (one.what == saying::kind::welcome) questions_seen = 0;
         if (one.what == saying::kind::dismiss)

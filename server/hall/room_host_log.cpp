@@ -80,7 +80,6 @@ void room_host::keep_key(const core::round_id& of, const std::optional<core::sea
 
 void room_host::take_news(log::news news, std::optional<core::workshop_keys> stored) {
     at_home([news = std::move(news), stored = std::move(stored)](room_host& self) mutable {
-        if (stored) self.room_.expect_round_keys(stored->rounds);
         if (!news.entries.empty()) self.room_.follow(news.entries, now_ms());
         if (stored) self.room_.take_round_keys(std::move(stored->rounds));
         if (news.present) self.room_.present_elsewhere(*news.present);

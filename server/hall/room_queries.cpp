@@ -1,6 +1,5 @@
 #include "server/hall/room_queries.hpp"
 
-#include "server/core/encrypted_ballot.hpp"
 #include "server/core/project_list.hpp"
 #include "server/core/watch_frames.hpp"
 
@@ -61,7 +60,6 @@ std::optional<std::string> room_queries::prove(entry_number entry) const {
     const merkle_tree& of = state().tree();
     if (entry == 0 || entry > of.size()) return std::nullopt;
     nlohmann::json proof = inclusion(of, entry, signer_);
-    proof["lookup_key"] = to_base64(lookup_keys().public_key);
     if (const auto replaced = room_.replaced(entry))
         proof["replaced"] = {{"entry", replaced->entry}, {"at", replaced->at * 1000}};
     return proof.dump();
@@ -73,26 +71,11 @@ std::optional<std::string> room_queries::prove_opened(const core::round_id& of, 
     if (!ballot) return std::nullopt;
     nlohmann::json proof = inclusion(state().tree(), ballot->number, signer_);
     proof["line"] = to_line(*ballot);
-    return proof.dump();
-}
-
-const core::box_key_pair& room_queries::lookup_keys() const {
-    if (!lookup_keys_) lookup_keys_ = core::derive_box_keys(room_.identities().keys().secret, "sawt ballot lookup");
-    return *lookup_keys_;
-}
-
-std::variant<std::optional<std::string>, refusal> room_queries::prove_opened_privately(
-    const core::round_id& of, std::string_view box) const {
+    // All proofs of a vote have one length. The ballot is JSON within a JSON string, which can double its own.
     constexpr std::size_t proof_bytes = 4096;  // all but the ballot: a path of up to 64 hashes, and the checkpoint
-    const auto lookup = core::decrypt_lookup(box, lookup_keys());
-    if (!lookup) return refusal{reason::bad_message, "", "encrypted must be a sealed box to lookup_key"};
-    auto proof = prove_opened(of, lookup->code);
-    if (!proof) return proof;
-    // The ballot is JSON within a JSON string, which can double its length.
-    proof->resize(std::max(proof->size(), proof_bytes + 2 * most_ballot_bytes(state().find(of.first)->plan)), ' ');
-    const auto reply = core::seal_box(*proof, lookup->reply_key);
-    if (!reply) return refusal{reason::bad_message, "", "key must be an X25519 public key in base64"};
-    return std::optional(nlohmann::json{{"encrypted", *reply}}.dump());
+    std::string text = proof.dump();
+    text.resize(std::max(text.size(), proof_bytes + 2 * most_ballot_bytes(state().find(of.first)->plan)), ' ');
+    return text;
 }
 
 std::optional<std::string> room_queries::prove_growth(entry_number from, std::optional<entry_number> upto) const {

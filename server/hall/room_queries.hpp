@@ -67,21 +67,13 @@ public:
     // The same of a ballot of a secret vote that was opened, found by its code, with the line that is its entry.
     std::optional<std::string> prove_opened(const core::round_id& of, const std::string& code) const;
 
-    // The same for a code in a sealed box to lookup_keys(). The answer is padded and encrypted as well. A box that
-    // cannot be read gives a refusal.
-    std::variant<std::optional<std::string>, refusal> prove_opened_privately(
-        const core::round_id& of, std::string_view box) const;
-
     // The answer of GET …/consistency: that the log of its first `from` entries is the beginning of that of its first
     // `upto` (else of all); nothing where it has not as many, or none are asked about.
     std::optional<std::string> prove_growth(entry_number from, std::optional<entry_number> upto) const;
 
 private:
-    const core::box_key_pair& lookup_keys() const;
-
     room::room& room_;
     const note_signer& signer_;
-    mutable std::optional<core::box_key_pair> lookup_keys_;
     plan_pages plans_;
     first_pages pages_, remote_pages_;
     std::shared_ptr<const project_lists> projects_;

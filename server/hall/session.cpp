@@ -2,6 +2,7 @@
 
 #include "server/core/frames.hpp"
 #include "server/core/identity.hpp"
+#include "server/core/input_limits.hpp"
 #include "server/hall/room_host.hpp"
 #include "server/net/load_control.hpp"
 
@@ -61,7 +62,6 @@ std::optional<std::string> bye_if_overloaded(net::load_control& load, core::lang
 session::session(net::websocket& socket, std::shared_ptr<room_host> in, std::uint32_t core, const terms& on)
     : socket_(socket),
       in_(std::move(in)),
-      asks_(on.asks),
       is_online_(on.is_online),
       watch_token_(on.watch_token.empty() ? nullptr : std::make_unique<const std::string>(on.watch_token)),
       core_(core),
@@ -74,12 +74,46 @@ session::session(net::websocket& socket, std::shared_ptr<room_host> in, std::uin
         return;
     }
     number_ = in_->enter(core_, *this);
-    if (asks_ == nullptr) return;
-    asked_ = core::to_text(random_16());
-    socket_.send(core::number_frame(asked_, asks_->modulus()));
+    if (!on.is_encrypted) return;
+    const auto keys = auth::key_pair::random();
+    encryption_ = keys.secret_key;
+    socket_.send(core::key_frame(to_base64(keys.public_key)));
 }
 
+void session::say(std::string_view text) {
+    if (std::holds_alternative<auth::channel>(encryption_))
+        socket_.send_binary(encrypt(text));
+    else
+        socket_.send(text);
+    socket_.go_on();
+}
+
+// Voters share one buffer in clear. What the other roles are sent may be hidden from the room.
+void session::listen_to(net::fan_out& all, core::role as) {
+    if (as != core::role::voter && std::holds_alternative<auth::channel>(encryption_)) socket_.encrypt_broadcasts();
+    all.add(socket_);
+    hears_ = &all;
+}
+
+std::string session::encrypt(std::string_view text) const { return std::get<auth::channel>(encryption_).encrypt(text); }
+
 void session::on_text(std::string_view text) {
+    if (!std::holds_alternative<std::monostate>(encryption_)) return say_bye("bad-message");
+    take(text);
+}
+
+void session::on_binary(std::string_view bytes) {
+    if (std::holds_alternative<std::monostate>(encryption_)) return on_bad(net::close_code::not_text);
+    if (const auto* secret_key = std::get_if<auth::box_key>(&encryption_))
+        if (const auto accepted = auth::channel::accept(*secret_key, bytes)) encryption_ = *accepted;
+    const auto* channel = std::get_if<auth::channel>(&encryption_);
+    const auto text = channel == nullptr ? std::nullopt : channel->decrypt(bytes);
+    if (!text) return say_bye("bad-message");
+    take(*text);
+}
+
+void session::take(std::string_view text) {
+    if (text.size() > core::message_bytes_max) return say_bye("too-big");
     if (!window_.take(in_->limits().messages_in_10_s_max)) return say_bye("too-many-messages");
     core::message says = core::read_message(text);
     if (watch_token_ != nullptr) return watch(std::move(says));
@@ -97,8 +131,6 @@ void session::on_text(std::string_view text) {
         follow("");
         greeting->late = late_;
         greeting->last = last_;
-        greeting->number = asked_;
-        if (!greeting->sealed.empty() && !unseal(*greeting)) return say_bye("wrong-token");
         greeted_ = true;
     }
     if (!greeted_) return say_bye("bad-message");
@@ -130,16 +162,6 @@ void session::watch(core::message&& says) {
     greeted_ = true;
     socket_.hold();
     in_->say({core_, number_}, std::move(watcher));
-}
-
-bool session::unseal(core::hello& says) const {
-    auto told = asks_ == nullptr ? std::nullopt : asks_->open(says.sealed);
-    if (!told || told->number != asked_) return false;
-    says.token = std::move(told->token);
-    says.key = std::move(told->tablet_key);
-    if (!told->card.empty()) says.card = std::move(told->card);
-    says.secretly = true;
-    return true;
 }
 
 // The reason goes ahead of the close frame.

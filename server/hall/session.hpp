@@ -2,8 +2,8 @@
 // the session. Lives and dies on the core of its socket.
 #pragma once
 
+#include "server/auth/channel.hpp"
 #include "server/core/message.hpp"
-#include "server/auth/letter_box.hpp"
 #include "server/net/fan_out.hpp"
 #include "server/net/message_window.hpp"
 #include "server/net/websocket.hpp"
@@ -13,6 +13,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <variant>
 
 namespace sawt::hall {
 
@@ -34,12 +35,12 @@ std::optional<std::string> bye_if_overloaded(net::load_control& load, core::lang
 class session final : public net::conversation {
 public:
     struct terms {
-        const letter_box* asks = nullptr;  // where it begins with a number, which the client's key answers in hello
-        bool late = false;                 // the place is one of those that are kept for who is known
-        bool last = false;                 // or for keys alone
-        bool uninvited = false;            // it lacks the long code, so it can be no voter
-        std::string_view bye;              // all that it says, where it is in no room
-        core::language lang{};             // until it says hello
+        bool is_encrypted = false;  // the client asked for the channel
+        bool late = false;          // the place is one of those that are kept for who is known
+        bool last = false;          // or for keys alone
+        bool uninvited = false;     // it lacks the long code, so it can be no voter
+        std::string_view bye;       // all that it says, where it is in no room
+        core::language lang{};      // until it says hello
         std::shared_ptr<const std::atomic<bool>> is_online{};  // of its workshop, if it came through the tunnel
         std::string_view watch_token{};                        // if it came by a watch link
     };
@@ -47,10 +48,7 @@ public:
     session(net::websocket& socket, std::shared_ptr<room_host> in, std::uint32_t core, const terms& on);
 
     // From the room, on this core.
-    void say(std::string_view text) {
-        socket_.send(text);
-        socket_.go_on();
-    }
+    void say(std::string_view text);
     // For what a newer message will replace. False, and not sent, while the page is hidden or something waits to go
     // out.
     bool offer(std::string_view text) {
@@ -58,32 +56,31 @@ public:
         socket_.send(text);
         return true;
     }
-    void listen_to(net::fan_out& all) {
-        all.add(socket_);
-        hears_ = &all;
-    }
+    void listen_to(net::fan_out& all, core::role as);
     void say_bye(std::string_view reason, core::language in);
     void say_bye(std::string_view reason) { say_bye(reason, lang_); }
     void end_if_revoked();  // if it came by a watch link that no longer exists
 
 private:
     void on_text(std::string_view text) override;
+    void on_binary(std::string_view bytes) override;
+    [[nodiscard]] std::string encrypt(std::string_view text) const override;
+    void take(std::string_view text);
     void on_bad(std::uint16_t code) override;
     void on_behind() override;
     void on_look(net::moment now) override;
     void on_closed() override;
     void follow(std::string_view item);
     void watch(core::message&& says);
-    bool unseal(core::hello& says) const;
 
     net::websocket& socket_;
     std::shared_ptr<room_host> in_;
     std::uint64_t number_ = 0;
-    const letter_box* asks_;
     std::shared_ptr<const std::atomic<bool>> is_online_;
     std::unique_ptr<const std::string> watch_token_;  // null unless it is a watcher
     net::fan_out* hears_ = nullptr;
-    std::string asked_;           // the number that was sent
+    // Nothing for a script. For a page, the server's secret key until the page has sent its public key.
+    std::variant<std::monostate, auth::box_key, auth::channel> encryption_;
     net::message_window window_;  // before the first hello it has begun when the socket came
     std::uint32_t core_;
     core::language lang_{};

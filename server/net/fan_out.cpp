@@ -57,7 +57,7 @@ void fan_out::add(websocket& who) {
     who.told_by_ = this;
     who.place_told_ = static_cast<std::uint32_t>(places_.size());
     const bool waits = who.unsent_ != nullptr;
-    const int descriptor = waits || !who.wire_.is_plain() ? -1 : who.wire_.descriptor();
+    const int descriptor = waits || !who.takes_shared_frames() ? -1 : who.wire_.descriptor();
     places_.push_back({&who, topic_id::none, {notices_.newest(), 0}, descriptor, round_});
     if (waits) ++waiting_;
     if (waits && who.unsent_->blocked) ++behind_;
@@ -298,7 +298,7 @@ frame fan_out::take_news(websocket& who) {
         socket_figures::add(who.home_.figures_.deliveries, 1);
     else if (who.is_open() && !std::exchange(who.told_behind_, true))
         who.with_->on_behind();
-    return news;
+    return news != nullptr && who.encrypts_broadcasts_ ? who.encrypted(*news) : news;
 }
 
 bool fan_out::must_read(const websocket& who) const { return notices_.must_read(places_[who.place_told_].seen.common); }
@@ -306,7 +306,7 @@ bool fan_out::must_read(const websocket& who) const { return notices_.must_read(
 void fan_out::set_waiting(websocket& who, bool waits) {
     if (!waits && who.unsent_->blocked) --behind_;
     place& its = places_[who.place_told_];
-    its.descriptor = waits || !who.wire_.is_plain() ? -1 : who.wire_.descriptor();
+    its.descriptor = waits || !who.takes_shared_frames() ? -1 : who.wire_.descriptor();
     waits ? ++waiting_ : --waiting_;
 }
 

@@ -74,7 +74,7 @@ private:
         websocket* who;
         topic_id topic;
         position seen;
-        int descriptor;       // -1: not by a plain send, since something waits there, or the socket speaks TLS
+        int descriptor;       // -1: not by a plain send, since something waits there, or the socket encrypts
         std::uint32_t round;  // the last that came by
         bool owed = false;    // something waited there when it did: the news follows by itself
     };

@@ -30,6 +30,7 @@ struct request {
     std::string host;   // validated Host header: letters, digits, '.', '-', ':', '[', ']'; empty when absent or wrong
     std::string_view public_origin;  // "https://vote.example.org" where the server was told to be that, else empty
     std::string bearer;              // Authorization: Bearer …
+    std::string box;                 // Authorization: Box …
     std::string accept_language;
     std::string if_none_match;
     std::string cookies;  // "a=1; b=2"

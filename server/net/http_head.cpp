@@ -181,6 +181,11 @@ std::string_view bearer_of(std::string_view authorization) {
     return trimmed(authorization.substr(7));
 }
 
+std::string_view box_of(std::string_view authorization) {
+    if (!starts_with(authorization, "box ")) return {};
+    return trimmed(authorization.substr(4));
+}
+
 bool is_socket_key(std::string_view key) {
     if (key.size() != 24 || key.substr(22) != "==") return false;
     return std::all_of(

@@ -45,6 +45,7 @@ bool names_gzip(std::string_view accept_encoding);              // and does not 
 bool names_html(std::string_view accept);                       // as browsers do where a person will read the answer
 bool has_token(std::string_view list, std::string_view token);  // in a comma-separated list, whatever the case
 std::string_view bearer_of(std::string_view authorization);     // "Bearer abc" gives "abc", all else nothing
+std::string_view box_of(std::string_view authorization);        // likewise for "Box abc"
 
 // The 24 characters that a WebSocket client sends: 16 bytes in base 64.
 bool is_socket_key(std::string_view key);

@@ -30,6 +30,7 @@ inline void read_fields(const request_fields& head, request& into) {
     into.accept_language = view(head[http_field::accept_language]);
     into.method = view(head.method_string());
     into.bearer = bearer_of(view(head[http_field::authorization]));
+    into.box = box_of(view(head[http_field::authorization]));
     into.if_none_match = view(head[http_field::if_none_match]);
     into.cookies = view(head[http_field::cookie]);
     into.accepts_gzip = names_gzip(view(head[http_field::accept_encoding]));

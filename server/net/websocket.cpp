@@ -63,7 +63,7 @@ std::ptrdiff_t websocket::receive(std::span<char> into) {
 void websocket::on_message(std::string_view payload, bool is_text) {
     if (!is_open()) return;
     if (!is_text && !home_.home_.limits().takes_binary) return refuse(close_code::not_text);
-    if (is_text) socket_figures::add(home_.figures_.messages, 1);
+    socket_figures::add(home_.figures_.messages, 1);
     try {
         is_text ? with_->on_text(payload) : with_->on_binary(payload);
     } catch (...) {
@@ -102,17 +102,24 @@ std::string& websocket::outgoing() {
 
 void websocket::add(opcode what, std::string_view payload) {
     if (!is_open()) return;
-    std::string& into = outgoing();
-    if (is_open()) append_frame(into, what, payload);  // it may just have been found too far behind
-}
-
-void websocket::send(std::string_view text) {
-    if (!is_open()) return;
     if (unsent_ != nullptr && unsent_->bytes() > unsent_bytes_max) {
         if (!std::exchange(told_behind_, true)) with_->on_behind();
         return;
     }
-    add(opcode::text, text);
+    std::string& into = outgoing();
+    if (is_open()) append_frame(into, what, payload);  // it may just have been found too far behind
+}
+
+void websocket::send(std::string_view text) { add(opcode::text, text); }
+
+frame websocket::encrypted(std::string_view frames) const {
+    std::string all;
+    while (!frames.empty()) {
+        const std::string_view one = frames.substr(0, first_frame_bytes(frames));
+        append_frame(all, opcode::binary, with_->encrypt(one.substr(first_header_bytes(one))));
+        frames.remove_prefix(one.size());
+    }
+    return std::make_shared<const std::string>(std::move(all));
 }
 
 void websocket::queue_control_frame(std::string_view bytes) {

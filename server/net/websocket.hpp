@@ -32,6 +32,9 @@ public:
     virtual void on_behind() = 0;    // it reads so slowly that it must start anew; close() is for the owner to call
     virtual void on_look(moment) {}  // about once a second
     virtual void on_closed() = 0;    // last, once
+
+    // Only after websocket::encrypt_broadcasts: the payload of the binary frame that replaces a broadcast text.
+    virtual std::string encrypt(std::string_view /*text*/) const { return {}; }
 };
 
 class websocket : public std::enable_shared_from_this<websocket> {
@@ -45,6 +48,10 @@ public:
     // told before and must be read.
     void send(std::string_view text);
     void send_binary(std::string_view bytes);
+
+    // Call it before the socket joins a fan_out. It then gets its own copy of each broadcast, which its conversation
+    // encrypts.
+    void encrypt_broadcasts() { encrypts_broadcasts_ = true; }
 
     // What was sent goes first; the connection ends within four seconds, whatever the peer does. Nothing is sent or
     // heard after this.
@@ -100,6 +107,8 @@ private:
 
     std::string& outgoing();  // where this client's own frames are put
     void add(opcode what, std::string_view payload);
+    bool takes_shared_frames() const { return wire_.is_plain() && !encrypts_broadcasts_; }
+    frame encrypted(std::string_view frames) const;
     bool begin_closing();
     void discard_input();
     std::size_t whole_frames_gone() const;
@@ -132,6 +141,7 @@ private:
     bool hurried_ = false;
     bool pinged_ = false;
     bool told_behind_ = false;
+    bool encrypts_broadcasts_ = false;
 };
 
 }  // namespace sawt::net

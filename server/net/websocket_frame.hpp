@@ -29,10 +29,16 @@ inline void append_frame(std::string& to, opcode what, std::string_view payload)
     to += payload;
 }
 
+// The length of the first frame's header in `frames`, which must be whole frames of the server.
+inline std::size_t first_header_bytes(std::string_view frames) {
+    const auto length = static_cast<unsigned char>(frames[1]);
+    return length == 127 ? 10 : length == 126 ? 4 : 2;
+}
+
 // The length of the first frame in `frames`, which must be whole frames of the server.
 inline std::size_t first_frame_bytes(std::string_view frames) {
     const auto byte = [&](std::size_t at) { return static_cast<std::size_t>(static_cast<unsigned char>(frames[at])); };
-    const std::size_t length_bytes = byte(1) == 127 ? 8 : byte(1) == 126 ? 2 : 0;
+    const std::size_t length_bytes = first_header_bytes(frames) - 2;
     if (length_bytes == 0) return 2 + byte(1);
     std::size_t length = 0;
     for (std::size_t i = 0; i < length_bytes; ++i) length = length << 8 | byte(2 + i);

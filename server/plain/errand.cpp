@@ -53,10 +53,9 @@ private:
 
     // Lax, for a strict cookie is not sent by who comes from the camera or a chat. It lasts thirty days.
     net::response with_cookie(net::response r, const std::string& name, const std::string& value) const {
-        const bool is_secure = asked_.secure || asked_.public_origin.starts_with("https://");
         r.headers.emplace_back("Set-Cookie",
             name + "=" + value + "; Path=" + here_.path + "; Max-Age=2592000; HttpOnly; SameSite=Lax" +
-                (is_secure ? "; Secure" : ""));
+                (here_.is_https ? "; Secure" : ""));
         return r;
     }
 
@@ -95,7 +94,7 @@ private:
     void greet() {
         core::posted_hello says;
         says.what.token = token_;
-        says.what.secretly = true;
+        says.what.omits_token = true;
         says.what.lang = here_.in.messages.front();
         says.what.lang_tag = here_.in.tag;
         says.what.late = asked_.late;
@@ -118,6 +117,7 @@ private:
         const wording& say = pages_->say();
         const std::string form = form_of(vote());
         if (form.empty()) return refuse(say.refusal("unknown-item"));
+        if (pages_->refuses_in_clear(vote())) return show(pages_->not_taken(vote(), {}, {}), 403);
         entered_["table"] = field(here_.query, "table");
         const std::string action = field(entered_, "do");
         if (action == "back") return show(pages_->not_taken(vote(), entered_, {}));

@@ -61,16 +61,6 @@ json as_edited(const json& vote, const json& mine) {
     return ballot;
 }
 
-// The same rule as privacyNotice in web/phone/privacy_notice.js.
-std::optional<saying> privacy_notice(const json& vote) {
-    if (text_at(vote, "secrecy") != "pseudonymous" || form_of(vote) == "sheets") return std::nullopt;
-    const json& rounds = at(vote, "rounds");
-    const bool is_written = form_of(vote) == "texts";
-    if (is_written && at(vote, "revealed") == true) return saying(words::shown_without_name);
-    if (!is_written && !rounds.empty() && at(rounds.back(), "reopened") == true) return saying(words::reopened_notice);
-    return std::nullopt;
-}
-
 }  // namespace
 
 pages::pages(json welcome, address here, std::string key, std::string serial)
@@ -150,7 +140,7 @@ bool pages::is_too_late_for(const json& vote) const {
 const json& pages::due() const {
     if (const json& named = item(field(here_.query, "item")); !named.is_null()) return named;
     const auto waits = [&](const json& vote) {
-        return is_open(vote) && mine_in(vote).is_null() && !is_too_late_for(vote);
+        return is_open(vote) && mine_in(vote).is_null() && !is_too_late_for(vote) && !refuses_in_clear(vote);
     };
     if (waits(on_wall())) return on_wall();
     for (const json& vote : at(workshop(), "items"))
@@ -202,7 +192,14 @@ page pages::tables(const json& vote) const {
     return shown;
 }
 
+bool pages::refuses_in_clear(const json& vote) const { return text_at(vote, "secrecy") == "secret" && !here_.is_https; }
+
 page pages::paper(const json& vote, const fields& entered, const std::string& notice) const {
+    if (refuses_in_clear(vote)) {
+        std::string html = heading(vote) + paragraph("kept", say_(words::secret_needs_encryption));
+        if (is_survey()) html += link("button act", url_after(vote), say_(words::survey_next));
+        return framed("not-encrypted", html, vote, !is_survey());
+    }
     const std::string id = text_at(vote, "id"), secrecy = text_at(vote, "secrecy"), own = here_.to({{"item", id}});
     const bool changes = !mine_in(vote).is_null();
     std::string form = hidden("key", key_) + hidden("round", at(vote, "round").dump()) +
@@ -218,7 +215,9 @@ page pages::paper(const json& vote, const fields& entered, const std::string& no
                 say_(words::name_label) +
                     tag("input",
                         {{"type", "text"}, {"name", "name"}, {"value", field(entered, "name")}, {"maxlength", "80"}}));
-    if (const auto privacy = privacy_notice(vote)) form += paragraph("soft", say_(*privacy));
+    if (const std::string privacy = text_at(vote, "privacy_notice"); !privacy.empty())
+        form += paragraph("soft", say_(privacy == "written" ? words::shown_without_name : words::reopened_notice));
+    if (vote.contains("ballot_bytes") && !here_.is_https) form += paragraph("soft", say_(words::not_encrypted));
     if (changes) form += paragraph("kept", said(vote, words::changing));
     form += paragraph("rule", rule_of(say_, vote)) +
         paper_of(say_, vote, entered, key_, whole_at(welcome_, "now"), here_.images());

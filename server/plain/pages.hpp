@@ -20,6 +20,9 @@ public:
     bool needs_card() const { return you().contains("needs_card"); }
     bool asks_name(const json& vote) const { return text_at(vote, "secrecy") == "named" && !you().contains("card"); }
 
+    // A secret ballot must not cross the network in clear.
+    bool refuses_in_clear(const json& vote) const;
+
     bool is_survey() const { return at(workshop(), "self_paced") == true; }
 
     // The words for `usual` on this vote, as HTML: ideas, tables and surveys have their own.

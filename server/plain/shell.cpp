@@ -98,7 +98,8 @@ net::response turned_away(const net::request& asked, unsigned status, std::strin
 address::address(const net::request& asked, std::span<const std::string> workshop_languages)
     : path(code_in(asked.path).empty() ? "/plain" : asked.path),
       in(reader_of(net::language_wish(asked), workshop_languages)),
-      languages(workshop_languages.begin(), workshop_languages.end()) {
+      languages(workshop_languages.begin(), workshop_languages.end()),
+      is_https(asked.secure || asked.public_origin.starts_with("https://")) {
     const fields given = read_fields(asked.query);
     for (const char* name : {"code", "long", "table", "still", "item", "last", "show"})
         query[name] = field(given, name);

@@ -21,6 +21,7 @@ struct address {
     fields query;
     reader_language in;
     std::vector<std::string> languages;  // the workshop's, if it is known
+    bool is_https = false;
 };
 
 struct page {

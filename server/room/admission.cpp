@@ -17,9 +17,10 @@ constexpr std::ptrdiff_t late_pages_max =
 admission::decision admission::check(const core::hello& says, const member* known) const {
     // A later hello on the same socket brings another group or language, never another role.
     if (known != nullptr && says.as != known->as) return {"bad-message"};
-    const core::shown_key key{says.key, core::asked_of(says.number, says.as, state_.code()), says.proof};
-    const bool is_tablet = says.as == role::voter && !key.is_none() && key.is(core::tablet_key(who_is_who_.keys()));
-    if (says.as == role::voter ? !key.is_none() && !is_tablet : !who_is_who_.opens(says.as, key)) return {"wrong-key"};
+    const bool is_tablet =
+        says.as == role::voter && !says.key.empty() && core::same_key(says.key, core::tablet_key(who_is_who_.keys()));
+    if (says.as == role::voter ? !says.key.empty() && !is_tablet : !who_is_who_.opens(says.as, says.key))
+        return {"wrong-key"};
     const bool votes_by_card = is_tablet && state_.has_cards();
     std::string shown = votes_by_card ? who_is_who_.tablet_token(says.card) : std::string{};
     if (shown.empty()) shown = who_is_who_.token_of(says.token, is_tablet);

@@ -30,8 +30,8 @@ void broadcaster::tell_change(const event& what, const applied& did, std::int64_
     if (std::exchange(pictured_, state_.stage().pictured) != state_.stage().pictured) members_.here().shown_ms = now_ms;
     for (const role to : all_roles)
         out_.broadcast(to, "",
-            std::make_shared<const std::string>(core::change_frame(visible_to(to), did, now_ms,
-                members_.here().shown_ms, to == role::voter ? ballot_keys_.view(did.items) : std::string{})));
+            std::make_shared<const std::string>(
+                core::change_frame(visible_to(to), did, now_ms, members_.here().shown_ms)));
     // The tallies follow at once: a tally that waits somewhere from before a `hide` must be replaced by one without
     // results.
     for (const std::string& id : did.items)

@@ -2,7 +2,6 @@
 #pragma once
 
 #include "server/room/arrivals.hpp"
-#include "server/room/ballot_keys.hpp"
 #include "server/room/member_registry.hpp"
 
 #include <set>
@@ -17,13 +16,12 @@ public:
     static constexpr int full_ms = 10'000;          // so long a full house is told after it was noticed last
 
     broadcaster(const workshop& state, counts& counted, const disclosure::result_finder& find_results,
-        member_registry& members, const arrivals& arrived, const ballot_keys& keys, room_port& out)
+        member_registry& members, const arrivals& arrived, room_port& out)
         : state_(state),
           counts_(counted),
           find_results_(find_results),
           members_(members),
           arrivals_(arrived),
-          ballot_keys_(keys),
           out_(out) {}
 
     // For each entry: the first as soon as it is applied, the second before its receipt is sent.
@@ -54,7 +52,6 @@ private:
     const disclosure::result_finder& find_results_;
     member_registry& members_;
     const arrivals& arrivals_;
-    const ballot_keys& ballot_keys_;
     room_port& out_;
     entry_number pictured_ = 0;                            // of the stage that was told last
     std::map<core::round_id, std::int64_t> last_ballots_;  // when the newest one of a round came

@@ -43,11 +43,11 @@ struct member {
     core::role as = core::role::voter;
     core::language lang{};
     bool on_tablet = false;   // that goes round
-    bool proves = false;      // its key, and is told keys in a way that only it can read
     bool visiting = false;    // came by HTTP: no socket, one answer
     bool polls = false;       // has no socket either, but is here, and waits for news
     bool is_compact = false;  // as in core::hello
     bool wants_item_deltas = false;
+    bool omits_token = false;
     bool wants_questions = false;
     bool is_remote = false;
     std::string text_language;           // its tag; empty until a hello names one

@@ -37,14 +37,13 @@ member& member_registry::enter(member_id from, const core::hello& says, const st
     member fresh;
     fresh.as = says.as;
     fresh.lang = lang;
-    fresh.proves = !says.proof.empty() || says.secretly;
+    fresh.omits_token = says.omits_token;
     fresh.is_compact = says.is_compact;
     fresh.wants_item_deltas = says.wants_item_deltas;
     fresh.is_remote = says.is_remote;
     fresh.wants_questions = says.wants_questions && says.as == role::voter;
     if (found != members_.end()) {
         fresh.waiting = found->second.waiting;
-        fresh.proves |= found->second.proves;
         fresh.text_language = found->second.text_language;
     }
     if (says.as == role::voter) {

@@ -130,17 +130,12 @@ void room::take_cast(member_id id, member& who, core::cast asked, std::int64_t n
     ++who.waiting;
     const vote_round* round = it == nullptr ? nullptr : it->round(asked.round);
     const bool is_sealed = round != nullptr && round->is_sealed;
-    // Admission comes first, because a ballot may have to be decrypted, and reading it normalises its texts.
+    // Admission comes first, because reading a ballot normalises its texts.
     auto why = who.as == role::voter ? admission_.check_voter(who, it) : std::nullopt;
-    const bool is_encrypted = asked.encrypted.has_value();
-    std::variant<std::string, refusal> secret;
-    if (is_encrypted && !why && who.as == role::voter) secret = ballot_keys_.decrypt(asked, who.participant);
     auto ballot = secrets_.asked_as(members_.ballot_by(who, std::move(asked)), is_sealed);
     const auto logged = is_sealed ? nullptr : members_.with_private_id(who, ballot);
     state_.expect(*ballot);
     if (!why) why = core::objection(state_, who.as, gave_name, ballot->what());
-    if (const auto* unread = std::get_if<refusal>(&secret); unread != nullptr && !why) why = *unread;
-    if (why && is_encrypted) why->problem.clear();  // it may quote the ballot
     // A secret ballot names no group, but who has none has not joined: the desk would not see them come.
     if (!why && is_sealed && members_.lacks_group(who.group)) why = refusal{reason::group_needed, "", {}};
     // A repeat is answered as the first was, whatever has happened to the item since.
@@ -156,7 +151,7 @@ void room::take_cast(member_id id, member& who, core::cast asked, std::int64_t n
         return members_.refuse(id, ballot->what(), {reason::too_busy, "", {}});
     // Of a secret ballot the log tells the minute its round was opened in.
     const bool is_secret = it != nullptr && it->plan.ballots == secrecy::secret;
-    if (is_sealed) return secrets_.propose_sealed(id, who.participant, ballot, std::get<std::string>(secret));
+    if (is_sealed) return secrets_.propose_sealed(id, who.participant, ballot);
     flight& proposed =
         pending_.propose(logged ? logged : ballot, id, is_secret ? it->now().opened_at : whole_minute(now_ms / 1000));
     proposed.caster = who.participant;

@@ -100,11 +100,6 @@ public:
     const std::map<core::round_id, core::sealing_key>& round_keys() const { return secrets_.keys(); }
     void take_round_keys(std::map<core::round_id, core::sealing_key> stored) { secrets_.take_keys(std::move(stored)); }
 
-    // The same keys before those entries, so that phones get a round's public key together with its opening.
-    void expect_round_keys(const std::map<core::round_id, core::sealing_key>& stored) {
-        for (const auto& [round, key] : stored) ballot_keys_.add(round, key);
-    }
-
     // Whether the key that keep_key was asked for is on the disk, or gone from it.
     void key_kept(const core::round_id& of, bool done, std::int64_t now_ms);
 
@@ -145,7 +140,6 @@ private:
     void answer_if_due(member_id id, held_poll& asked, std::int64_t now_ms);
     void answer_polls(std::int64_t now_ms);
     way_in way() const;
-    std::string pages_for(const member& desk, const way_in& in);
     void tell_way();
     void choose_way(member_id from, const member& who, const std::string& host);
     void take_work(member_id from, const member& who, core::working report);
@@ -194,9 +188,8 @@ private:
     question_feed questions_{state_, who_is_who_, members_, out_};
     board_feed boards_{state_, members_, out_};
     paced_rounds sorted_{1000};  // whose tallies lack the newest sorting
-    ballot_keys ballot_keys_{state_};
-    secret_rounds secrets_{state_, who_is_who_, pending_, members_, ballot_keys_, out_};
-    broadcaster broadcaster_{state_, counts_, find_results_, members_, admission_.arrived(), ballot_keys_, out_};
+    secret_rounds secrets_{state_, who_is_who_, pending_, members_, out_};
+    broadcaster broadcaster_{state_, counts_, find_results_, members_, admission_.arrived(), out_};
 
     // At the entry of a ballot that counts no more: the entry in its place, and its minute since 1970. Else zeros.
     std::deque<std::pair<std::uint32_t, std::uint32_t>> replaced_;

@@ -113,18 +113,12 @@ void room::choose_way(member_id from, const member& who, const std::string& host
     tell_way();
 }
 
-// The addresses of pages hold their keys. Whoever proved a key reads them with it, and nobody else does.
-std::string room::pages_for(const member& desk, const way_in& in) {
-    if (!desk.proves || in.pages.empty()) return in.pages;
-    return core::veiled_json(in.pages, who_is_who_.keys().facilitator, core::to_text(out_.random()));
-}
-
 void room::tell_way() {
     const way_in in = way();
     for (const role to : {role::stage, role::organiser})
         out_.broadcast(to, "join", std::make_shared<const std::string>(core::join_frame(in.join, {})));
     for (const auto& [id, who] : members_.all())
-        if (who.as == role::facilitator && !who.visiting) out_.reply(id, core::join_frame(in.join, pages_for(who, in)));
+        if (who.as == role::facilitator && !who.visiting) out_.reply(id, core::join_frame(in.join, in.pages));
 }
 
 // Taking part is recorded once a voter's group is known (or the workshop has none), apart from any ballot.
@@ -178,7 +172,7 @@ void room::take_work(member_id from, const member& who, core::working report) {
 core::guest room::voter_as_guest(member& who, const core::wishes& wants) {
     core::guest guest;
     guest.participant = core::to_text(who.participant);
-    if (!who.proves) guest.token = who.token.text();
+    if (!who.omits_token) guest.token = who.token.text();
     guest.group = members_.group_of(who);
     if (who.name != nullptr) guest.name = *who.name;
     guest.is_outside = !state_.has_cards() && pending_.is_outside(who);
@@ -187,7 +181,6 @@ core::guest room::voter_as_guest(member& who, const core::wishes& wants) {
         guest.card_problem = reason::card_revoked;  // if it needs a card, it has had one
     guest.on_tablet = who.on_tablet;
     guest.is_remote = who.is_remote;
-    guest.ballot_keys = ballot_keys_.view();
     const core::visible_workshop visible = visible_to(who.audience());
     const core::visible_voter own(visible);
     for (const auto& state : state_.items()) {
@@ -223,11 +216,10 @@ void room::welcome(member_id id, member& who, const core::wishes& wants, std::in
         return;
     }
     const way_in in = way();
-    const std::string pages = who.as == role::facilitator ? pages_for(who, in) : std::string{};
     core::guest guest;
     guest.as = who.as;
     if (who.as != role::assistant) guest.join = in.join;
-    guest.pages = pages;
+    if (who.as == role::facilitator) guest.pages = in.pages;
     out_.welcome(id, who.as, welcome_of(who, std::move(guest), now_ms));
 }
 

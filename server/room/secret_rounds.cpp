@@ -17,11 +17,6 @@ const vote_round& last_closed_round(const item_state& it) {
 
 }  // namespace
 
-void secret_rounds::take_keys(std::map<core::round_id, core::sealing_key> stored) {
-    keys_ = std::move(stored);
-    for_phones_.replace_all(keys_);
-}
-
 // In the log a sealed ballot has no id, so a repeat is known by what stands for it.
 std::shared_ptr<const keyed_event> secret_rounds::asked_as(event ballot, bool is_sealed) const {
     if (!is_sealed) return std::make_shared<const keyed_event>(std::move(ballot));
@@ -33,11 +28,10 @@ std::shared_ptr<const keyed_event> secret_rounds::asked_as(event ballot, bool is
     return std::make_shared<const keyed_event>(std::move(ballot), once);
 }
 
-void secret_rounds::propose_sealed(member_id who, const core::pseudonym& caster,
-    const std::shared_ptr<const keyed_event>& ballot, const std::string& secret) {
-    ballot_cast cast = std::get<ballot_cast>(ballot->what());
+void secret_rounds::propose_sealed(
+    member_id who, const core::pseudonym& caster, const std::shared_ptr<const keyed_event>& ballot) {
+    const auto& cast = std::get<ballot_cast>(ballot->what());
     std::string once = who_is_who_.once(cast.voter, cast.id);
-    if (!secret.empty()) cast.id = secret;
     const item_state& it = *state_.find(cast.item);
     const auto key = keys_.find({cast.item, cast.round});
     if (key == keys_.end()) return members_.refuse(who, ballot->what(), {reason::not_saving, "", {}});
@@ -94,17 +88,13 @@ bool secret_rounds::awaits_key(const event& decided, member_id who, const core::
 bool secret_rounds::key_kept(const core::round_id& of, bool done, std::int64_t now_ms) {
     if (!new_key_ || new_key_->first != of) {  // it was destroyed
         dropped_.erase(of);
-        if (done) {
-            keys_.erase(of);
-            for_phones_.remove(of);
-        }
+        if (done) keys_.erase(of);
         drop_again_ms_ = done ? 0 : now_ms + try_again_ms;
         return false;
     }
     pending_.release_acts();
     if (done) {
         keys_.insert(*new_key_);  // unless another node was first, whose key has come by now
-        for_phones_.add(of, keys_.at(of));
     } else if (!pending_.deferred().empty()) {
         const deferred_act first = std::move(pending_.deferred().front());
         pending_.deferred().pop_front();

@@ -2,7 +2,6 @@
 // the close, also where a crash came between.
 #pragma once
 
-#include "server/room/ballot_keys.hpp"
 #include "server/room/member_registry.hpp"
 
 #include <set>
@@ -12,18 +11,13 @@ namespace sawt::room {
 class secret_rounds {
 public:
     secret_rounds(const workshop& state, core::identity& who_is_who, pending_writes& pending, member_registry& members,
-        ballot_keys& for_phones, room_port& out)
-        : state_(state),
-          who_is_who_(who_is_who),
-          pending_(pending),
-          members_(members),
-          for_phones_(for_phones),
-          out_(out) {
+        room_port& out)
+        : state_(state), who_is_who_(who_is_who), pending_(pending), members_(members), out_(out) {
         take_keys(who_is_who.take_rounds());
     }
 
     const std::map<core::round_id, core::sealing_key>& keys() const { return keys_; }
-    void take_keys(std::map<core::round_id, core::sealing_key> stored);
+    void take_keys(std::map<core::round_id, core::sealing_key> stored) { keys_ = std::move(stored); }
     bool awaits_key(const event& decided, member_id who, const core::act_request& asked);
     bool is_saving_key() const { return new_key_.has_value(); }
     bool key_kept(const core::round_id& of, bool done, std::int64_t now_ms);  // true for a new key
@@ -31,9 +25,7 @@ public:
 
     std::shared_ptr<const keyed_event> asked_as(event ballot, bool is_sealed) const;
 
-    // The ballot's code is made from `secret`, or from its id if that is "".
-    void propose_sealed(member_id who, const core::pseudonym& caster, const std::shared_ptr<const keyed_event>& ballot,
-        const std::string& secret);
+    void propose_sealed(member_id who, const core::pseudonym& caster, const std::shared_ptr<const keyed_event>& ballot);
 
     // Encrypts the papers of a pile in a secret vote, and leaves any other command alone. False if the key is missing.
     bool seal_papers(act& command);
@@ -62,7 +54,6 @@ private:
     const core::identity& who_is_who_;
     pending_writes& pending_;
     member_registry& members_;
-    ballot_keys& for_phones_;
     room_port& out_;
     std::map<core::round_id, core::sealing_key> keys_;                     // that are on the disk
     std::optional<std::pair<core::round_id, core::sealing_key>> new_key_;  // on its way there; an `open` waits for it

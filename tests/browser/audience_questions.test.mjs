@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { until } from '../support/until.mjs';
+import { recordMessages } from './room/messages.mjs';
 import { agenda } from './room/agenda.mjs';
 import { isShown, questionsOf, seesElement, submits } from './room/audience.mjs';
 import { violations } from './room/axe.mjs';
@@ -33,12 +34,7 @@ async function asks(phone, text) {
 
 const draftOf = (phone) => phone.page.eval(() => document.querySelector('#question').value);
 
-/** Collects what a page's sockets receive, from its next load on. */
-function framesOf({ page }) {
-  const frames = [];
-  page.raw.on('websocket', (socket) => socket.on('framereceived', ({ payload }) => frames.push(payload)));
-  return frames;
-}
+const framesOf = async ({ page }) => (await recordMessages(page)).received;
 
 inEachEngine(
   'audience questions',
@@ -48,7 +44,7 @@ inEachEngine(
       const author = await Phone.open(await place.context(t, { touch: true }), running, { group: 'tanneries' }),
         other = await Phone.open(await place.context(t), running, { group: 'designers' }),
         stage = await Stage.open(await place.context(t), running);
-      const heard = [other, stage].map(framesOf);
+      const heard = await Promise.all([other, stage].map(framesOf));
       await opensPanel(author);
       await opensPanel(other);
       await asks(author, QUESTION);

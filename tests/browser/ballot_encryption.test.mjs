@@ -1,17 +1,17 @@
-// A secret ballot must be in nothing that a phone sends or receives. The server is libsodium's side of every sealed box here.
+// Someone who listens on the network learns no ballot, name, token or key, and a ballot's length says nothing.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { encryptBallot, fetchProof } from '../../web/phone/encryption/messages.js';
-import { codeOf } from '../../web/phone/receipts/proof.js';
 import { Connection, newId } from '../support/client.mjs';
-import { until } from '../support/until.mjs';
+import { Listener } from './room/listener.mjs';
 import { Phone } from './room/people.mjs';
 import { atEnd, facilitator, inEachEngine, server } from './room/suite.mjs';
 import { Witness } from './room/witness.mjs';
 
-const options = ['lab', 'a-much-longer-option'].map((id) => ({ id, text: `Sample ${id}` }));
+const sample = (id) => ({ id, text: `Sample ${id.slice(0, 30)}` });
+const options = ['lab', 'a-much-longer-option'].map(sample);
+const long_options = [1, 2, 3, 4, 5].map((n) => sample(`option-${n}-`.padEnd(64, 'x')));
 const vote = (id, more) => ({ id, kind: 'vote', method: 'plurality', title: id, options, secrecy: 'secret', ...more });
 const agenda = (items, settings) => ({
   ...{ sawt: 1, title: 'Sample', languages: ['en'], sample: true, items },
@@ -24,84 +24,107 @@ async function entries(running, type) {
 }
 const choices = async (running) => (await entries(running, 'opened')).map(({ ballot }) => ballot.choice).sort();
 
-/** A phone whose messages, requests and API responses are all recorded in `wire`. */
-async function recordedPhone(context, address) {
-  const phone = new Phone(await context.page()),
-    wire = [];
-  phone.page.raw.on('websocket', (socket) => {
-    for (const event of ['framesent', 'framereceived']) socket.on(event, ({ payload }) => wire.push(String(payload)));
+/** A phone whose traffic passes `witness` and `listener`. `sizes` has the length of every box that it sends. */
+async function overheardPhone(t, place, running, { way = 'socket', hash = '', loses } = {}) {
+  const listener = await Listener.open(running.port),
+    witness = await Witness.open(listener.port),
+    phone = new Phone(await (await place.context(t)).page()),
+    sizes = [];
+  atEnd(t, () => [witness, listener].forEach((one) => one.close()));
+  if (way === 'requests') witness.breakSockets();
+  if (loses) witness.loses = loses;
+  phone.page.raw.on('websocket', (socket) => socket.on('framesent', ({ payload }) => sizes.push(payload.length)));
+  phone.page.raw.on('request', (request) => {
+    if (request.url().endsWith('/cast')) sizes.push(request.postDataBuffer().length);
   });
-  phone.page.raw.on('request', (request) => wire.push(request.url(), request.postData() ?? ''));
-  phone.page.raw.on('response', async (response) => {
-    if (response.url().includes('/api/')) wire.push(await response.text().catch(() => ''));
-  });
-  await phone.page.open(address);
-  await phone.isKnown();
-  return Object.assign(phone, { wire });
+  await phone.page.open(running.address('phone', { port: witness.port }) + hash);
+  return Object.assign(phone, { listener, witness, sizes });
 }
 
-async function assertUnreadable({ wire }, running) {
-  const codes = (await entries(running, 'opened')).map(({ code }) => code),
-    casts = wire.filter((text) => text.startsWith('{"type":"cast"')).map((text) => JSON.parse(text));
-  assert.ok(casts.length > 0 && codes.length > 0);
+const tokenOf = ({ page }) =>
+  page.eval(() => JSON.parse(Object.entries(localStorage).find(([key]) => key.endsWith('.token'))[1]));
+
+async function assertUnreadable(phone, running, markers = []) {
+  const heard = phone.listener.heard(),
+    codes = (await entries(running, 'opened')).map(({ code }) => code);
+  assert.match(heard, /GET \/m\/encryption-/, 'the listener hears what is said');
+  assert.doesNotMatch(heard, /"type":"(hello|cast|welcome|receipt)"|\{\\?"(choice|approve)\\?":(\\?"|\[)/);
   assert.deepEqual(
-    wire.filter((text) => /choice\\?":/.test(text) || codes.some((code) => text.includes(code))),
+    [...codes, ...markers, await tokenOf(phone)].filter((marker) => heard.includes(marker)),
     [],
   );
-  for (const { id } of casts) assert.ok(!codes.includes(codeOf(id)), 'an id does not lead to a ballot');
-  assert.equal(new Set(casts.map(({ encrypted }) => encrypted.length).filter(Boolean)).size, 1, 'all have one length');
 }
 
 const seesChosen = (phone, choice) =>
   phone.sees(`the slip has ${choice}`, (id) => !!document.querySelector(`[data-chosen="${id}"]`), choice);
 
-test('libsodium opens the boxes of the phone, and the phone opens those of libsodium', async (t) => {
-  const running = await server(
-      t,
-      agenda([vote('ideas', { method: 'words', options: undefined, params: { max_words: 200 } })]),
-    ),
-    desk = await facilitator(t, running);
-  await desk.act('open', { item: 'ideas' });
-  const line = await Connection.open(running, { role: 'voter' });
-  atEnd(t, line.close);
-  const { you, ballot_keys } = await line.waitFor('the welcome', ({ type }) => type === 'welcome'),
-    [id, secret] = [newId(), newId()],
-    ballot = { words: ['مختبر "الجودة"', '🗳'] },
-    encrypted = encryptBallot({ ballot, secret }, you.voter, ballot_keys['ideas/1']);
-  assert.equal(encrypted.length, 64_064, 'the largest box that there is');
-  line.send({ type: 'cast', id, item: 'ideas', round: 1, encrypted });
-  const { entry } = await line.waitFor('the receipt', (message) => message.id === id && message.type === 'receipt');
-  await desk.act('close', { item: 'ideas' });
+inEachEngine(
+  'an anonymous ballot',
+  (place) => {
+    for (const way of ['socket', 'requests'])
+      test(`is unreadable by ${way}, as is a name, and has one length whatever it says`, async (t) => {
+        const running = await server(
+            t,
+            agenda([
+              vote('poll', { secrecy: 'pseudonymous', method: 'approval', options: long_options }),
+              vote('volunteers', { secrecy: 'named' }),
+            ]),
+          ),
+          desk = await facilitator(t, running);
+        await desk.act('open', { item: 'poll' });
+        const phone = await overheardPhone(t, place, running, { way });
+        await phone.hearsBy(way);
+        const sizeOf = async (casting) => {
+          phone.sizes.length = 0;
+          await casting();
+          return Math.max(...phone.sizes);
+        };
+        await phone.seesPaper();
+        const shortest = await sizeOf(() => phone.abstains());
+        assert.equal(await sizeOf(() => phone.changesTo({ approve: long_options.map(({ id }) => id) })), shortest);
+        await phone.page.reload();
+        await phone.hearsBy(way);
+        await phone.seesState('counted');
+        await desk.act('close', { item: 'poll' });
 
-  const post = (body) =>
-      fetch(`http://127.0.0.1:${running.port}/api/workshops/${running.code}/proof`, { method: 'POST', body }),
-    ask = (what) => post(what.split('?')[1]).then((answer) => (answer.status === 404 ? null : answer.json())),
-    wanted = { item: 'ideas', round: 1, code: codeOf(secret), entry };
-  assert.deepEqual(JSON.parse((await fetchProof(ask, wanted)).line).ballot, ballot);
-  assert.equal(await fetchProof(ask, { ...wanted, code: codeOf(id) }), null);
-  const altered = async (what) => {
-    const { encrypted: box, ...rest } = await ask(what);
-    return box ? { encrypted: box.slice(0, 99) + (box[99] === 'A' ? 'B' : 'A') + box.slice(100) } : rest;
-  };
-  await assert.rejects(fetchProof(altered, wanted), /invalid tag/);
-  assert.equal((await post(`item=ideas&round=1&encrypted=${'A'.repeat(300)}`)).status, 400);
-});
+        await desk.act('open', { item: 'volunteers' });
+        await phone.seesSecrecy('named');
+        await phone.page.type('#voter-name', 'Sample Marker');
+        await phone.votes({ choice: 'lab' });
+        assert.match(await running.log('jsonl'), /Sample Marker/);
+        await assertUnreadable(phone, running, ['Sample Marker']);
+      });
+
+    test('is drawn and kept while the library is missing, and sent when it comes, without a reload', async (t) => {
+      const running = await server(t, agenda([vote('poll', { secrecy: 'pseudonymous' })]));
+      await (await facilitator(t, running)).act('open', { item: 'poll' });
+      const phone = await overheardPhone(t, place, running, { loses: (path) => path.startsWith('/m/encryption-') });
+      await phone.seesPaper();
+      await phone.marks({ choice: 'lab' });
+      await phone.send();
+      await phone.seesState('kept');
+      assert.deepEqual(phone.sizes, []);
+      assert.doesNotMatch(phone.listener.heard(), /POST \/api/);
+      await running.kill();
+      await running.restart();
+      phone.witness.loses = () => false;
+      await phone.seesState('counted');
+      assert.equal((await entries(running, 'ballot')).length, 1);
+      await assertUnreadable(phone, running);
+    });
+  },
+  ['chromium'],
+);
 
 inEachEngine(
   'a secret ballot',
   (place) => {
     for (const way of ['socket', 'requests'])
       test(`is unreadable by ${way}, from the vote to its proof, and the voter still sees it`, async (t) => {
-        const running = await server(t, agenda([vote('poll', { secrecy: 'pseudonymous' }), vote('chair')])),
+        const running = await server(t, agenda([vote('chair')])),
           desk = await facilitator(t, running),
-          witness = await Witness.open(running.port);
-        atEnd(t, () => witness.close());
-        if (way === 'requests') witness.breakSockets();
-        const phone = await recordedPhone(await place.context(t), running.address('phone', { port: witness.port })),
-          hasFetched = (part) => witness.answers.some(({ path }) => path.startsWith(`/m/${part}-`));
+          phone = await overheardPhone(t, place, running, { way });
         await phone.hearsBy(way);
-        await until('the last part has been fetched', () => hasFetched('results'));
-        assert.ok(!hasFetched('encryption'), 'no secret vote has been shown');
         await desk.act('open', { item: 'chair' });
         await phone.seesVote('chair');
         await phone.seesPaper();
@@ -124,38 +147,13 @@ inEachEngine(
         await assertUnreadable(phone, running);
       });
 
-    test('waits for the encryption and for the server, and arrives once after a reload and a restart', async (t) => {
-      const running = await server(t, agenda([vote('chair')])),
-        witness = await Witness.open(running.port);
-      atEnd(t, () => witness.close());
-      await (await facilitator(t, running)).act('open', { item: 'chair' });
-      witness.loses = (path) => path.startsWith('/m/encryption-');
-      const phone = await recordedPhone(await place.context(t), running.address('phone', { port: witness.port }));
-      await phone.seesPaper();
-      await phone.marks({ choice: 'lab' });
-      await phone.send();
-      await phone.seesState('kept');
-      await running.kill();
-      await running.restart();
-      witness.loses = () => false;
-      await phone.page.reload();
-      await phone.seesState('counted');
-      await (await facilitator(t, running)).act('close', { item: 'chair' });
-      assert.equal((await entries(running, 'sealed')).length, 1);
-      assert.deepEqual(await choices(running), ['lab']);
-      await assertUnreadable(phone, running);
-    });
-
     test('that was replaced on another device is not shown as an abstention', async (t) => {
       const running = await server(t, agenda([vote('chair')]));
       await (await facilitator(t, running)).act('open', { item: 'chair' });
       const phone = await Phone.open(await place.context(t), running, { lang: 'en' });
       await phone.seesPaper();
       await phone.votes({ choice: 'lab' });
-      const token = await phone.page.eval(() =>
-          JSON.parse(Object.entries(localStorage).find(([key]) => key.endsWith('.token'))[1]),
-        ),
-        line = await Connection.open(running, { role: 'voter', token });
+      const line = await Connection.open(running, { role: 'voter', token: await tokenOf(phone) });
       atEnd(t, line.close);
       line.send({ type: 'cast', id: newId(), item: 'chair', round: 1, ballot: { choice: options[1].id } });
       await phone.sees('the notice', () =>
@@ -172,10 +170,8 @@ inEachEngine(
       const running = await server(t, agenda([vote('chair')])),
         desk = await facilitator(t, running);
       await desk.act('open', { item: 'chair' });
-      const tablet = await recordedPhone(
-        await place.context(t),
-        running.address('phone') + new URL(desk.welcome.pages.tablet.url).hash,
-      );
+      const { hash } = new URL(desk.welcome.pages.tablet.url),
+        tablet = await overheardPhone(t, place, running, { hash });
       for (const { id } of options) {
         await tablet.seesVote('chair');
         await tablet.seesPaper();
@@ -186,7 +182,7 @@ inEachEngine(
       }
       await desk.act('close', { item: 'chair' });
       assert.deepEqual(await choices(running), options.map(({ id }) => id).sort());
-      await assertUnreadable(tablet, running);
+      await assertUnreadable(tablet, running, [hash.slice('#tablet='.length)]);
     });
 
     test('is encrypted for each question of a survey', async (t) => {
@@ -200,7 +196,7 @@ inEachEngine(
         ),
         desk = await facilitator(t, running);
       for (const item of ids) await desk.act('open', { item });
-      const phone = await recordedPhone(await place.context(t), running.address('phone'));
+      const phone = await overheardPhone(t, place, running);
       for (const id of ids) {
         await phone.seesVote(id);
         await phone.seesPaper();

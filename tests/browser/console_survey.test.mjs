@@ -6,6 +6,7 @@ import { test } from 'node:test';
 
 import { serverNow } from '../support/server_clock.mjs';
 import { until } from '../support/until.mjs';
+import { loseMessagesAfter } from './room/messages.mjs';
 import { violations } from './room/axe.mjs';
 import { addsVote, editsItem, entersMode, saves } from './room/editor.mjs';
 import { savedAgenda, savesDialog } from './room/presenting.mjs';
@@ -24,15 +25,7 @@ const progressOf = (desk) =>
     ),
   );
 
-/** Makes the page lose every command after the first `count`, until it is reloaded. */
-const losesCommandsAfter = (desk, count) =>
-  desk.page.eval((most) => {
-    const { send } = WebSocket.prototype;
-    let sent = 0;
-    WebSocket.prototype.send = function (text) {
-      if (!text.includes('"type":"act"') || ++sent <= most) send.call(this, text);
-    };
-  }, count);
+const losesCommandsAfter = (desk, count) => loseMessagesAfter(desk.page, '"type":"act"', count);
 
 const entersDeadline = (desk, ms) =>
   desk.page.raw.fill(

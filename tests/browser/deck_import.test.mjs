@@ -8,6 +8,7 @@ import { test } from 'node:test';
 import { wordsOf } from '../../web/words/books.js';
 import { need } from '../support/packages.mjs';
 import { until } from '../support/until.mjs';
+import { loseMessagesAfter } from './room/messages.mjs';
 import { violations } from './room/axe.mjs';
 import { choosesInAddMenu, entersMode, saves } from './room/editor.mjs';
 import { annotatedPdf, arabicPdf, encryptedPdf, plainPdf, scansAndFontsPdf } from './room/pdf_files.mjs';
@@ -155,12 +156,11 @@ inEachEngine(
       await choosesInAddMenu(desk, 'import-deck');
       await choosesPdf(desk, path);
       limitFileSize(1);
-      const refusal = desk.page.raw.waitForResponse('**/images');
       await desk.click('[data-act="deck-save"]');
-      const { error } = await (await refusal).json();
-      assert.equal(error.reason, 'not-saving');
-      assert.match(await until('the cause is named', () => importProblem(desk)), /^[\u0600-\u06ff]/);
-      assert.equal(await importProblem(desk), error.text);
+      assert.equal(
+        await until('the cause is named', () => importProblem(desk)),
+        wordsOf('refusals', ['ar']).ar['image-disk-full'],
+      );
       limitFileSize('unlimited');
       await running.kill();
       await running.restart();
@@ -178,13 +178,7 @@ inEachEngine(
       await choosesInAddMenu(desk, 'import-deck');
       await choosesPdf(desk, path);
       assert.deepEqual(await savedIds(running), []);
-      await desk.page.eval(() => {
-        const { send } = WebSocket.prototype;
-        let added = 0;
-        WebSocket.prototype.send = function (text) {
-          if (!text.includes('"do":"add"') || ++added <= 2) send.call(this, text);
-        };
-      });
+      await loseMessagesAfter(desk.page, '"do":"add"', 2);
       await desk.click('[data-act="deck-save"]');
       await until('two pages were added', async () => (await savedIds(running)).length === 2);
       await desk.page.reload();

@@ -4,7 +4,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { Connection } from '../support/client.mjs';
 import { request } from '../support/http.mjs';
 import { agenda } from './room/agenda.mjs';
 import { Listener } from './room/listener.mjs';
@@ -56,7 +55,7 @@ inEachEngine('keys', (place) => {
     await stranger.sees('without a key there is no desk', () => document.body.dataset.view === 'ended');
   });
 
-  test('are proven and not sent, and what the server tells of keys only their owner reads', async (t) => {
+  test('are not heard, and neither is anything else that staff and the projector are told', async (t) => {
     const { running, listener, keys, at } = await listened(t),
       context = await place.context(t);
     const desk = await Desk.open(context, running, at),
@@ -75,16 +74,17 @@ inEachEngine('keys', (place) => {
     await lobby.sees('and leads to its desk', () => document.body.dataset.view === 'cockpit');
 
     const heard = listener.heard();
-    assert.ok(heard.includes('"type":"hello"') && heard.includes('log.jsonl'), 'the listener hears what is said');
+    assert.ok(heard.includes('"type":"key"') && heard.includes('log.jsonl'), 'the listener hears what is said');
+    assert.doesNotMatch(heard, /"type":"(hello|welcome|change|tally|room|receipt)"/);
     assert.deepEqual(
       keys.filter((key) => heard.includes(key)),
       [],
     );
 
     // A request that was overheard is of no use to whoever repeats it.
-    const [, path, ticket] = /GET (\S+log\.jsonl) [\s\S]*?authorization: (Bearer \S+)/i.exec(heard) ?? [];
+    const [, path, ticket] = /GET (\S+log\.jsonl) [\s\S]*?authorization: (Box \S+)/i.exec(heard) ?? [];
     const again = await fetch(`http://127.0.0.1:${running.port}${path}`, { headers: { authorization: ticket } });
-    assert.equal(again.status, 401);
+    assert.equal(again.status, 400);
   });
 
   test('with a long code the picture lets a phone in, and the six digits do not', async (t) => {
@@ -113,26 +113,6 @@ inEachEngine('keys', (place) => {
       (await phone.verdicts()).map(([, verdict]) => verdict),
       ['found'],
     );
-  });
-
-  test('and the tokens of phones are not heard either, by socket or by plain requests', async (t) => {
-    const { running, listener, at } = await listened(t),
-      desk = await facilitator(t, running);
-    await desk.act('open', { item: 'one' });
-    const phone = await Phone.open(await place.context(t, { touch: true }), running, { ...at, group: 'tanneries' });
-    await phone.votes({ choice: 'lab' });
-    await phone.page.reload();
-    await phone.seesState('counted');
-    const token = await phone.page.eval((code) => JSON.parse(localStorage[`sawt.${code}.token`]), running.code),
-      heard = listener.heard();
-    assert.ok(heard.includes('"choice":"lab"'), 'what is voted is heard');
-    assert.ok(!heard.includes(token) && !heard.includes('"token":"'));
-    const [, hello] = /(\{"type":"hello"[^\n]*?\})/.exec(heard) ?? [];
-    const thief = await Connection.open(running, null, { search: '?number' });
-    atEnd(t, () => thief.close());
-    thief.send(hello);
-    const bye = await thief.next(({ type }) => type === 'bye');
-    assert.equal(bye.reason, 'wrong-token', 'and what was overheard opens nothing');
   });
 
   test('are changed at the desk once somebody has seen one: the old ones are out at once, and after a restart', async (t) => {

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { agendaOf, poll } from '../support/agenda.mjs';
+import { recordMessages } from './room/messages.mjs';
 import { Desk } from './room/people.mjs';
 import { settle } from './room/settle.mjs';
 import { errorsOf } from './room/skipped_checks.mjs';
@@ -96,28 +97,22 @@ inEachEngine(
   (place) => {
     const offers = (desk, act) =>
       desk.sees(`${act} is offered`, (where) => !!document.querySelector(where), `.controls [data-act="${act}"]`);
-    /** The commands that the console has sent. */
-    function recordCommands(page) {
-      const commands = [];
-      page.raw.on('websocket', (socket) =>
-        socket.on('framesent', ({ payload }) => {
-          const message = JSON.parse(payload);
-          if (message.type === 'act') commands.push(message.do);
-        }),
-      );
-      return commands;
+    /** @returns {Promise<() => string[]>} gives the commands that the console has sent since the last call */
+    async function recordCommands(page) {
+      const { sent } = await recordMessages(page);
+      return () => sent.splice(0).flatMap((text) => JSON.parse(text).do ?? []);
     }
 
     test('is one press at every step, and two separate clicks are two', async (t) => {
       const running = await server(t, agendaOf(['first', 'last'].map((id) => poll(id, { decides: true })))),
         people = await voters(t, running, Array(7).fill(null)),
         desk = new Desk(await (await place.context(t)).page()),
-        commands = recordCommands(desk.page);
+        commands = await recordCommands(desk.page);
       await desk.page.open(running.address('desk'));
       /** @param {string} act @param {string} then what is offered after one press @param {string[]} sent by that press */
       async function isOnePress(act, then, sent) {
         await doubleClicksMain(desk, act, async () => void (await offers(desk, then)));
-        assert.deepEqual(commands.splice(0), sent, act);
+        assert.deepEqual(commands(), sent, act);
         await offers(desk, then);
       }
       /** @param {string} item */

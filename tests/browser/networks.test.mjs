@@ -9,6 +9,7 @@ import { agendaOf, poll } from '../support/agenda.mjs';
 import { connect } from '../support/client.mjs';
 import { until } from '../support/until.mjs';
 import { descendants, signal } from './engines/bare.mjs';
+import { recordMessages } from './room/messages.mjs';
 import { agenda } from './room/agenda.mjs';
 import { Link } from './room/link.mjs';
 import { Phone } from './room/people.mjs';
@@ -110,11 +111,8 @@ inEachEngine(
     test('that nobody sees hears nothing, still counts as here, and catches up when it is seen', async (t) => {
       const { running, desk } = await hall(t),
         phone = new Phone(await (await place.context(t)).page()),
-        frames = [];
-      phone.page.raw.on('websocket', (socket) => {
-        for (const way of ['framesent', 'framereceived'])
-          socket.on(way, ({ payload }) => frames.push(JSON.parse(payload).type));
-      });
+        { sent, received } = await recordMessages(phone.page),
+        takeTypes = () => [...sent.splice(0), ...received.splice(0)].map((text) => JSON.parse(text).type);
       await phone.page.open(running.address('phone'));
       await phone.joins('tanneries');
       await phone.hearsBy('socket');
@@ -126,10 +124,10 @@ inEachEngine(
         twoBeats = (from = rooms().length) => until('two signs of life', () => rooms().length >= from + 2);
       await phone.page.eval(becomes, 'hidden');
       await twoBeats();
-      assert.ok(frames.splice(0).includes('rest'));
+      assert.ok(takeTypes().includes('rest'));
       await desk.act('open', { item: 'one' });
       await twoBeats();
-      assert.deepEqual([frames, rooms().at(-1).connected], [[], 1]);
+      assert.deepEqual([takeTypes(), rooms().at(-1).connected], [[], 1]);
       await phone.page.eval(becomes, 'visible');
       await phone.seesVote(titles.one);
     });
@@ -141,7 +139,7 @@ inEachEngine(
         counts = [];
       phone.page.raw.on('websocket', (socket) =>
         socket.on('framereceived', ({ payload }) => {
-          const { type, ballots } = JSON.parse(payload);
+          const { type, ballots } = typeof payload === 'string' ? JSON.parse(payload) : {};
           if (type === 'tally' && ballots > 0) counts.push(ballots);
         }),
       );

@@ -6,6 +6,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 
 import { BOUNCE_MS } from '../../web/desk/state/keys.js';
 import { until } from '../support/until.mjs';
+import { recordMessages } from './room/messages.mjs';
 import { agenda } from './room/agenda.mjs';
 import { isShown, seesElement } from './room/audience.mjs';
 import { violations } from './room/axe.mjs';
@@ -75,9 +76,7 @@ inEachEngine(
       await Desk.open(context, running);
       const stage = await Stage.open(context, running, { lang: 'en' }),
         phone = new Phone(await (await place.context(t)).page()),
-        frames = [];
-      for (const { page } of [stage, phone])
-        page.raw.on('websocket', (socket) => socket.on('framereceived', ({ payload }) => frames.push(payload)));
+        recorded = await Promise.all([stage, phone].map(({ page }) => recordMessages(page)));
       await stage.page.reload();
       await phone.page.open(running.address('phone'));
       await phone.joins('tanneries');
@@ -125,6 +124,7 @@ inEachEngine(
       await clicksTo({ view: 'deck', item: 'p13' });
       await stage.sees('page 13 was painted', () => window.shown.at(-1) === 'Image 13');
       assert.deepEqual(await stage.page.eval(() => window.shown), ['Image 12', 'What comes first?', 'Image 13']);
+      const frames = recorded.flatMap(({ received }) => received);
       assert.ok(frames.some((frame) => frame.includes('Page 13')));
       assert.deepEqual(
         frames.filter((frame) => frame.includes(NOTE)),

@@ -5,6 +5,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { until } from '../support/until.mjs';
+import { recordMessages } from './room/messages.mjs';
 import { violations } from './room/axe.mjs';
 import { Link } from './room/link.mjs';
 import { Phone } from './room/people.mjs';
@@ -189,8 +190,7 @@ inEachEngine(
       await two.page.close();
 
       const third = await Phone.open(await place.context(t), running);
-      let heard = '';
-      third.page.raw.on('websocket', (socket) => socket.on('framereceived', ({ payload }) => (heard += payload)));
+      const { received } = await recordMessages(third.page);
       const enters = async (selector, lang) => {
         await third.sees(
           selector,
@@ -205,9 +205,9 @@ inEachEngine(
         await third.page.press('Enter');
       };
       await enters('[data-option="3"]', 'fr');
-      heard = '';
+      received.length = 0;
       await third.page.reload();
-      await until('it is welcome again', () => heard.includes('welcome'));
+      await until('it is welcome again', () => received.join().includes('welcome'));
       await third.sees('the sheet, without being the note-taker', () =>
         /A centre[^]*The union/.test(document.querySelector('.overview')?.innerText),
       );

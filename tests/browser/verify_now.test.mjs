@@ -53,13 +53,14 @@ function changeAnswers(kind, ids) {
     },
   };
 
-  window.honestFetch ??= window.fetch;
-  window.fetch = async (url, init) => {
-    const answer = await window.honestFetch.call(window, url, init);
-    if (!String(url).endsWith('/results')) return answer;
-    const results = await answer.json();
+  // The page makes a response of what it has decrypted.
+  window.HonestResponse ??= Response;
+  window.Response = function (content, init) {
+    const text = new TextDecoder().decode(content);
+    if (!text.startsWith('{"code":')) return new window.HonestResponse(content, init);
+    const results = JSON.parse(text);
     for (const { id, rounds } of results.items) if (ids.includes(id)) changes[kind](rounds[0]);
-    return new Response(JSON.stringify(results));
+    return new window.HonestResponse(JSON.stringify(results), init);
   };
 }
 

@@ -26,6 +26,8 @@ set_tests_properties(recorded_logs PROPERTIES ENVIRONMENT SAWT_PROGRAM=$<TARGET_
 add_test(NAME wifi_password COMMAND ${NODE} --test ${CMAKE_CURRENT_SOURCE_DIR}/wifi_password_test.mjs)
 set_tests_properties(wifi_password PROPERTIES ENVIRONMENT SAWT_PROGRAM=$<TARGET_FILE:sawt>)
 
+add_test(NAME channel COMMAND ${NODE} --test ${CMAKE_CURRENT_SOURCE_DIR}/channel_test.mjs)
+set_tests_properties(channel PROPERTIES ENVIRONMENT SAWT_PROGRAM=$<TARGET_FILE:sawt>)
 add_test(NAME strangers COMMAND ${NODE} --test ${CMAKE_CURRENT_SOURCE_DIR}/strangers_test.mjs)
 set_tests_properties(strangers PROPERTIES ENVIRONMENT SAWT_PROGRAM=$<TARGET_FILE:sawt>)
 

@@ -3,13 +3,11 @@
 import assert from 'node:assert/strict';
 
 import { newKeys } from '../../web/desk/access/new_keys.js';
-import { get } from '../support/http.mjs';
 
 /** One of them asks at each of these servers. Exactly one wins, and only that one's key opens anything, anywhere. */
 export async function raceForKeys(servers, { code, keys }) {
   const at = `/api/workshops/${code}`,
-    known = Buffer.from(JSON.parse((await get(servers[0], '/api/number')).text).public, 'base64'),
-    wishes = servers.map(() => newKeys(known));
+    wishes = servers.map(() => newKeys());
   /** A node that cannot tell just now is asked again. */
   async function statusOf({ listen }, what, key, body) {
     const headers = { authorization: `Bearer ${key}`, connection: 'close' },

@@ -1,11 +1,10 @@
 // What a stranger can do with the running program: one who has overheard the head of a request, and one who tries codes.
 
 import assert from 'node:assert/strict';
+import { createHmac } from 'node:crypto';
 import { Agent, get, request } from 'node:http';
 import { after, before, test } from 'node:test';
 
-import { sealed } from '../../web/phone/sealed.js';
-import { answerTo } from '../../web/shared/shown_key.js';
 import { bytes } from '../browser/room/taken_home.mjs';
 import { unzipped } from '../plan/word_file.mjs';
 import { sampleAgenda } from '../support/agenda.mjs';
@@ -43,25 +42,15 @@ const ballot = (choice) => JSON.stringify({ id, item: 'one', round: 1, group: 'm
 
 test('the ticket of a request is good for its own body alone', async () => {
   const { number } = await freshNumber(),
-    body = JSON.stringify(sampleAgenda),
-    ticket = `${number}.${answerTo(running.ready.admin_key, number, 'POST', '/api/workshops', body)}`;
-  for (const other of [body.replace('Makers', 'Takers'), ''])
-    assert.equal(await statusOf('/api/workshops', ticket, other), 401);
-  assert.equal(await statusOf('/api/workshops', ticket, body), 201);
+    path = `${at}/watch-links`,
+    body = JSON.stringify({ label: 'Makers' }),
+    proof = createHmac('sha256', running.keys.facilitator).update([number, 'POST', path, body].join('\n')),
+    ticket = `${number}.${proof.digest('base64url')}`;
+  for (const other of [body.replace('Makers', 'Takers'), '']) assert.equal(await statusOf(path, ticket, other), 401);
+  assert.equal(await statusOf(path, ticket, body), 201);
 });
 
-test('a sealed token is good for its own ballot alone, once, and whoever tries it otherwise does not use it up', async () => {
-  const seal = async () => sealed(await freshNumber(), token, `${at}/cast\n${ballot('a')}`),
-    [bearer, another] = [await seal(), await seal()],
-    posts = (body, shown = bearer) => statusOf(`${at}/cast?${long}`, shown, body);
-  for (const body of [ballot('b'), '']) assert.equal(await posts(body), 401);
-  for (const [place, part] of bearer.split('~').entries())
-    for (const forged of [another.split('~')[place], '', `0${part}`, 'f'.repeat(512)])
-      assert.equal(await posts(ballot('a'), bearer.replace(part, forged)), 401);
-  assert.deepEqual([await posts(ballot('a')), await posts(ballot('a'))], [200, 401]);
-});
-
-test('the tablet needs no seal where there is https, since each node has another', async () => {
+test('the tablet’s key comes with the bearer token', async () => {
   const key = /#\w+=(.+)/.exec(desk.welcome.pages.tablet.url)[1],
     fromTablet = async () => (await running.log('jsonl')).includes('"channel":"tablet"');
   await statusOf(`${at}/cast?${long}`, `${'1'.repeat(32)}~guessed`, ballot('a'));
@@ -143,10 +132,8 @@ test('a title is no formula over a chart, nor behind blanks in a table', async (
 test('without the long code or a key nothing is told or taken, whatever the desk changes, and after a restart', async () => {
   await desk.act('agenda', { what: { settings: { digits: 'arab' } } });
   await assert.rejects(desk.act('agenda', { what: { settings: { long_code: false } } }), /long_code/);
-  const { code, keys } = running;
   await running.kill();
   await running.restart();
-  running.useWorkshop({ code, keys }); // the server has a second workshop by now, whose code may come first
   const told = ['results?', 'checkpoint?', 'proof?entry=1&', 'consistency?from=1&'].map((what) => `${at}/${what}`);
   for (const path of [...told, `/plan/${running.code}?lang=en&`]) {
     for (const wrong of ['', 'long=', long.slice(0, -1)]) assert.equal(await statusOf(path + wrong), 403, path + wrong);

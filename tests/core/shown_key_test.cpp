@@ -4,21 +4,17 @@
 
 using namespace sawt::core;
 
-// Computed with Python's hmac: the pages, and whoever else proves a key, must come to the same.
-TEST_CASE("a key is shown by HMAC-SHA-256 over number, role and workshop") {
-    const std::string asked = asked_of("NUMBER", role::facilitator, "482913");
-    CHECK(asked == "NUMBER\nfacilitator\n482913");
-    CHECK(answer_to(asked, "facilitator-key") == "FP6dRy9bS9B01xp25LIieo_UhvA9VUbNn1PsGeuEcxA");
-    CHECK(veiled(R"({"stage":"http://h/stage/482913#key=abc","و":1})", "facilitator-key", "NUMBER") ==
-        "7L4JCzeNcZ+6yN1JKmOGXC0TGNi7KgSJhqxm9/pZdxfqKa1LhyUZbkModUdYsr61");
+// Computed with Python's hmac.
+TEST_CASE("a key proof is an HMAC-SHA-256 in base64url") {
+    CHECK(answer_to("NUMBER\nfacilitator\n482913", "facilitator-key") == "FP6dRy9bS9B01xp25LIieo_UhvA9VUbNn1PsGeuEcxA");
 }
 
 TEST_CASE("a key is shown by itself or by its answer, and nothing shows an empty one") {
-    const std::string asked = asked_of("1", role::stage, "482913");
+    const std::string asked = "1\nGET\n/metrics";
     CHECK(shown_key{"key", "", ""}.is("key"));
     CHECK(shown_key{"", asked, answer_to(asked, "key")}.is("key"));
     CHECK_FALSE(shown_key{"", asked, answer_to(asked, "key")}.is("yek"));
-    CHECK_FALSE(shown_key{"", asked_of("2", role::stage, "482913"), answer_to(asked, "key")}.is("key"));
+    CHECK_FALSE(shown_key{"", "2\nGET\n/metrics", answer_to(asked, "key")}.is("key"));
     CHECK_FALSE(shown_key{"key", asked, "wrong"}.is("key"));
     CHECK_FALSE(shown_key{"", "", answer_to("", "key")}.is("key"));
     CHECK_FALSE(shown_key{"", "", ""}.is(""));

@@ -11,11 +11,10 @@ import { clientMessages, commands, paths, workshopRoutes } from '../docs/interfa
 import { Visitor } from '../plain/visitor.mjs';
 import { agendaOf } from '../support/agenda.mjs';
 import { Connection, Facilitator, newId } from '../support/client.mjs';
-import { call, create, readJson } from '../support/http.mjs';
+import { create, readJson } from '../support/http.mjs';
 import { program, scratchFolder } from '../support/program.mjs';
 
 const MESSAGE = 64_000;
-const ENCRYPTED_BALLOT = 64_064;
 const BODY = 1_000_000;
 /** Linear work reads a text a few times. Quadratic work on the texts below takes hundreds of steps for each byte. */
 const STEPS_PER_BYTE = 16;
@@ -34,10 +33,9 @@ const ballots = [
   { item: 'many', round: 1, ballot: { words: Array(130).fill(marks(480)) } },
   { item: 'many', round: 1, ballot: { words: [marks(MESSAGE)] } },
   { item: 'few', round: 1, ballot: { words: Array(8).fill(marks(1000)) } },
-  { item: 'secret', round: 1, encrypted: filler(ENCRYPTED_BALLOT) },
 ];
 const questions = [MESSAGE, 4000, 550].map((bytes) => ({ text: marks(bytes) }));
-const hellos = eachAlone(['token', 'key', 'proof', 'sealed', 'group', 'card', 'name', 'lang'], marks(MESSAGE));
+const hellos = eachAlone(['token', 'key', 'group', 'card', 'name', 'lang'], marks(MESSAGE));
 
 const messages = {
   working: [{ task: 'sorting', page: 'p', detail: marks(MESSAGE / 2) }],
@@ -78,12 +76,6 @@ const commandMembers = [
 
 const withType = (type) => (members) => ({ type, id: newId(), ...members });
 const large = [{ text: marks(BODY) }];
-const encrypted = [BODY / 2, 256].map((nonce) => ({
-  public: Buffer.alloc(32, 9).toString('base64'),
-  number: filler(nonce),
-  veiled: filler(nonce === 256 ? MESSAGE - 1000 : BODY / 2),
-}));
-const longKeyNonce = { ...encrypted[1], number: filler(30_000), veiled: filler(30_000) };
 const getOnly = (...names) => Object.fromEntries(names.map((name) => [name, []]));
 
 /** The bodies to post. Every route also gets a GET with a long query. */
@@ -91,8 +83,8 @@ const routesOfWorkshop = {
   hello: messages.hello,
   cast: [...ballots.map(withType('cast')), ...large],
   questions: [...questions.map(withType('ask')), ...large],
-  keys: [...encrypted, longKeyNonce],
-  roster: [...encrypted, { edition: 0, rows: [{ card: 1, name: marks(BODY) }] }],
+  keys: eachAlone(['facilitator', 'stage', 'organiser'], filler(BODY)),
+  roster: [{ edition: 0, rows: [{ card: 1, name: marks(BODY) }] }],
   images: [{ data: filler(BODY) }],
   'agenda.json': [agendaOf([derivedVote(marks(11_000))]), ...large],
   delete: [{ again: marks(BODY) }],
@@ -240,7 +232,6 @@ test('a text beyond its limit is refused with the cause, before it is normalised
   for (const [hello, input, cause] of [
     [holder, { type: 'ask', text: marks(4005) }, /long-question/],
     [holder, { type: 'cast', item: 'few', round: 1, ballot: { words: Array(130).fill(marks(480)) } }, /too-long/],
-    [holder, { type: 'cast', item: 'secret', round: 1, encrypted: filler(ENCRYPTED_BALLOT + 1) }, /64064 bytes/],
     [facilitator, { type: 'act', do: 'cover', item: 'few', word: marks(11_005), text: 'Reason' }, /11000 bytes/],
     [facilitator, { type: 'act', do: 'sort', item: 'few', options: ['a', marks(11_005)] }, /11000 bytes/],
   ])
@@ -252,9 +243,6 @@ test('a text beyond its limit is refused with the cause, before it is normalised
   assert.ok(padded.normalised > 3990 && padded.hashed > 0, 'the counters see the work of an accepted question');
   await workshop.desk.act('questions', { mode: 'closed' });
   assert.equal((await send(holder, { type: 'ask', text: marks(550) }, false)).answer.reason, 'questions-closed');
-
-  const roster = await call(workshop, 'roster', encrypted[0]);
-  assert.match((await roster.json()).error.text, /number must have at most 256 bytes/);
 });
 
 test('a command costs linear work', async (t) => {
@@ -272,7 +260,7 @@ test('a command costs linear work', async (t) => {
 
 test('a request costs linear work, and none without a key or a card', async (t) => {
   const { app, measure } = await countingServer(t);
-  const query = ['item', 'code', 'encrypted', 'token', 'long', 'url', 'lang']
+  const query = ['item', 'code', 'progress', 'token', 'long', 'url', 'lang']
     .map((name) => `${name}=${filler(1000)}`)
     .join('&');
 
@@ -294,8 +282,7 @@ test('a request costs linear work, and none without a key or a card', async (t) 
   const strangers = [
     ['a visitor without a card', '1'.repeat(32), false],
     ['a long nonce', `${filler(8000)}.a.a`, false],
-    ['a long encrypted token', `a~a~1~${filler(8000)}`, false],
-    ['a wrong encrypted token', `a~a~1~${filler(1000)}`, true], // its MAC covers the body
+    ['a long card number', `a~a~${filler(8000)}`, false],
   ];
   const admin = ['the administrator', app.key, true];
   // Each route gets a new workshop, because an export also reads the ballots that are already in the log.

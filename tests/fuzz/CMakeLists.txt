@@ -41,6 +41,9 @@ target_link_libraries(${target} PRIVATE sawt_options)
 sawt_fuzz_target(request requests request_fuzz.cpp ${PROJECT_SOURCE_DIR}/tests/net/fake_pages.cpp)
 target_link_libraries(${target} PRIVATE sawt_net sawt_options)
 
+sawt_fuzz_target(channel channel channel_fuzz.cpp)
+target_link_libraries(${target} PRIVATE sawt_auth sawt_options)
+
 sawt_fuzz_target(file files file_fuzz.cpp)
 target_link_libraries(${target} PRIVATE sawt_transfer sawt_pages sawt_options)
 

@@ -1,7 +1,6 @@
 // The participant list, which is stored like an image but encrypted, and the attendance sheet.
 
 import assert from 'node:assert/strict';
-import { createHmac } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
@@ -83,31 +82,6 @@ test('a list beyond the limits is refused with its cause, and the stored one sta
   assert.deepEqual(await list(workshop), { edition: 1, rows: everyone('ش'.repeat(80)) });
   for (const route of ['roster', 'attendance.xlsx'])
     assert.equal((await call(workshop, route, undefined, { key: workshop.keys.organiser })).status, 401);
-});
-
-test('with a key proof, the list travels encrypted both ways', async (t) => {
-  const { workshop } = await withCards(t),
-    mac = (...lines) => createHmac('sha256', workshop.keys.facilitator).update(lines.join('\n')).digest();
-  function veil(bytes, number) {
-    const stream = Buffer.concat(Array.from({ length: Math.ceil(bytes.length / 32) }, (_, i) => mac(number, i)));
-    return bytes.map((byte, i) => byte ^ stream[i]);
-  }
-  async function proven(body) {
-    const { number } = await (await fetch(`http://${workshop.listen}/api/number`)).json(),
-      request = [
-        body ? 'POST' : 'GET',
-        `/api/workshops/${workshop.code}/roster`,
-        ...(body ? [JSON.stringify(body)] : []),
-      ];
-    return (
-      await call(workshop, 'roster', body, { key: `${number}.${mac(number, ...request).toString('base64url')}` })
-    ).json();
-  }
-  const veiled = veil(Buffer.from(JSON.stringify({ edition: 0, rows })), 'nonce').toString('base64');
-  assert.equal((await proven({ number: 'another', veiled })).error.reason, 'bad-message');
-  assert.deepEqual(await proven({ number: 'nonce', veiled }), { edition: 1 });
-  const answer = await proven();
-  assert.deepEqual(JSON.parse(veil(Buffer.from(answer.veiled, 'base64'), answer.number)), { edition: 1, rows });
 });
 
 test('the attendance sheet has a row for every card', async (t) => {

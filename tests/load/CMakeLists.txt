@@ -1,8 +1,10 @@
-# Many phones for a server on this machine, and the practical limit that its fan-out is held against. Neither needs anything of the server.
+# Many phones for a server on this machine, and the practical limit that its fan-out is held against. Of the server's code, the phones use only the channel.
 find_package(nlohmann_json 3.11 REQUIRED)
 
 add_executable(sawt-load load.cpp address.cpp arrivals.cpp crowd.cpp crowd_hearing.cpp crowd_links.cpp crowd_votes.cpp desk.cpp dialects.cpp ledger.cpp
-  log_check.cpp options.cpp peer_dialects.cpp relay_dialect.cpp results.cpp sawt_dialect.cpp server_usage.cpp talk.cpp)
+  log_check.cpp options.cpp peer_dialects.cpp relay_dialect.cpp results.cpp sawt_dialect.cpp server_usage.cpp talk.cpp
+  ${PROJECT_SOURCE_DIR}/server/auth/channel.cpp)
+target_link_libraries(sawt-load PRIVATE PkgConfig::SODIUM)
 add_executable(raw-server raw_server.cpp accept_key.cpp)
 add_executable(beast-server EXCLUDE_FROM_ALL beast_server.cpp)
 target_link_libraries(beast-server PRIVATE sawt_asio)

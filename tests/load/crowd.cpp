@@ -39,6 +39,7 @@ crowd::crowd(
       firsts_(firsts),
       phones_(mine.phones + (mine.publishes ? 1 : 0)),
       tokens_(phones_.size()),
+      channels_(phones_.size()),
       buffer_(buffer_bytes),
       random_(mine.thread + 1) {}
 
@@ -155,7 +156,7 @@ void crowd::sweep() {
                 lose(who);
             } else if (silent / quiet_us != (silent - since_last) / quiet_us) {
                 out_.clear();
-                say(speaks_.frames(), speaks_.ping());
+                say(who, speaks_.ping());
                 flush(who);
             }
         }

@@ -3,6 +3,7 @@
 // it has ended; then whoever joined it reads the figures.
 #pragma once
 
+#include "server/auth/channel.hpp"
 #include "tests/load/arrivals.hpp"
 #include "tests/load/course.hpp"
 #include "tests/load/dialect.hpp"
@@ -93,6 +94,7 @@ private:
     void connect_more();
     void ask_upgrade(number who);
     void take_upgrade(number who, std::string_view& bytes);
+    void take_key(number who, std::string_view message);
     void greet(number who);
     void greet_more();
     void arrive(number who, std::int64_t stamp);
@@ -114,7 +116,8 @@ private:
     bool may_send(phone& one);
     void cast(number who);
     void cast_again(number who);
-    void say(opcode what, std::string_view message);
+    void say(number who, std::string_view message);
+    void add_frame(opcode what, std::string_view payload);
     void flush(number who);
 
     const options& asked_;
@@ -132,6 +135,8 @@ private:
     std::int64_t newest_entry_ = 0;  // that a receipt named, or that was published
     std::vector<phone> phones_;      // the publisher is the last
     std::vector<std::string> tokens_;
+    std::vector<std::optional<auth::channel>> channels_;
+    const auth::key_pair keys_ = auth::key_pair::random();  // one for all, which costs the server no less
     std::vector<char> buffer_;
     std::unordered_map<number, std::string> unfinished_;  // what has come in part
     std::string request_, out_, message_;

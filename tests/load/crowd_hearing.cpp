@@ -45,11 +45,13 @@ bool crowd::take_frames(number who, std::string_view& bytes) {
     one.heard_us = now_us_;
     ++so_far_.frames;
     so_far_.bytes += frame->bytes;
-    if (frame->what == opcode::text || frame->what == opcode::binary) {
+    if (frame->what == opcode::binary && channels_[who]) {
+        take(who, channels_[who]->decrypt(frame->payload).value());
+    } else if (frame->what == opcode::text || frame->what == opcode::binary) {
         take(who, frame->payload);
     } else if (frame->what == opcode::ping) {
         out_.clear();
-        say(opcode::pong, frame->payload);
+        add_frame(opcode::pong, frame->payload);
         flush(who);
     } else if (frame->what == opcode::close) {
         if (step_ != step::leave) ++lost_connections;
@@ -74,7 +76,7 @@ void crowd::take(number who, std::string_view message) {
     }
     if (!what.answer.empty()) {
         out_.clear();
-        say(speaks_.frames(), what.answer);
+        say(who, what.answer);
         flush(who);
     }
     number whose = who;

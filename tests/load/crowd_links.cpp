@@ -2,6 +2,8 @@
 // and the server's own wish where it said one.
 #include "tests/load/crowd.hpp"
 
+#include <sodium.h>
+
 #include <algorithm>
 #include <cerrno>
 #include <cmath>
@@ -81,6 +83,9 @@ void crowd::take_upgrade(number who, std::string_view& bytes) {
         bytes = {};
         return lose(who);
     }
+    const auto first = frame_at(bytes.substr(end + 4));
+    if (speaks_.is_encrypted() && !first) return;
+    if (speaks_.is_encrypted()) take_key(who, first->payload);
     bytes.remove_prefix(end + 4);
     phones_[who].is = state::upgraded;
     --connecting_;
@@ -89,12 +94,26 @@ void crowd::take_upgrade(number who, std::string_view& bytes) {
     if (step_ != step::connect || asked_.joins_per_s > 0) greet(who);
 }
 
+// The message is a bye instead, if the server turns the phone away.
+void crowd::take_key(number who, std::string_view message) {
+    constexpr std::string_view start = R"({"type":"key","public":")";
+    channels_[who].reset();
+    if (!message.starts_with(start)) return;
+    message.remove_prefix(start.size());
+    std::array<char, sizeof(auth::box_key)> key{};
+    const char* end = nullptr;
+    sodium_base642bin(reinterpret_cast<unsigned char*>(key.data()), key.size(), message.data(), message.size(), nullptr,
+        nullptr, &end, sodium_base64_VARIANT_ORIGINAL);
+    std::string_view bytes(key.data(), key.size());
+    channels_[who] = auth::channel::accept(keys_.secret_key, bytes);
+}
+
 void crowd::greet(number who) {
     phone& one = phones_[who];
     out_.clear();
     const speaker self{
         .publishes = mine_.publishes && who == mine_.phones, .phone = mine_.first + who, .token = tokens_[who]};
-    for (const std::string& message : speaks_.greeting(self)) say(speaks_.frames(), message);
+    for (const std::string& message : speaks_.greeting(self)) say(who, message);
     one.is = state::greeted;
     one.window_ms = static_cast<std::uint32_t>(now_us_ / 1000);
     one.in_window = 1;
@@ -162,7 +181,7 @@ void crowd::come_back() {
 // As a page does that is closed.
 void crowd::leave(number who) {
     out_.clear();
-    say(opcode::close, std::string_view("\x03\xe9", 2));  // 1001, going away
+    add_frame(opcode::close, std::string_view("\x03\xe9", 2));  // 1001, going away
     ::send(phones_[who].socket, out_.data(), out_.size(), MSG_NOSIGNAL);
     lose(who);
 }

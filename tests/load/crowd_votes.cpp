@@ -76,7 +76,7 @@ void crowd::vote_on(number who) {
         ++one->in_window;
         message_.clear();
         speaks_.publish(message_, {now_us_, ballots.id_of(ballot), ballot});
-        say(speaks_.frames(), message_);
+        say(who, message_);
     }
     if (!out_.empty()) flush(who);
     if (phones_[who].votes_on || step_ != step::measure) return;
@@ -116,7 +116,7 @@ void crowd::cast(number who) {
     message_.clear();
     speaks_.publish(message_, {now_us_, ballots.id_of(ballot), ballot});
     out_.clear();
-    say(speaks_.frames(), message_);
+    say(who, message_);
     flush(who);
 }
 
@@ -133,13 +133,23 @@ void crowd::cast_again(number who) {
         ++phones_[who].in_window;
         message_.clear();
         speaks_.publish(message_, {now_us_, ballots.id_of(at), at});
-        say(speaks_.frames(), message_);
+        say(who, message_);
     }
     if (!out_.empty()) flush(who);
 }
 
-void crowd::say(opcode what, std::string_view message) {
-    append_masked(out_, what, message, static_cast<std::uint32_t>(random_()));
+// A phone that is not greeted yet is saying hello, which begins with its public key.
+void crowd::say(number who, std::string_view message) {
+    const auto& channel = channels_[who];
+    if (!channel) return add_frame(speaks_.frames(), message);
+    std::string box = channel->encrypt(message);
+    if (phones_[who].is == phone::state::upgraded)
+        box.insert(box.begin(), keys_.public_key.begin(), keys_.public_key.end());
+    add_frame(opcode::binary, box);
+}
+
+void crowd::add_frame(opcode what, std::string_view payload) {
+    append_masked(out_, what, payload, static_cast<std::uint32_t>(random_()));
 }
 
 // A phone whose few bytes do not fit into its own socket has a server that does not read.

@@ -59,6 +59,7 @@ public:
         return {};
     }  // whole lines of the request, each with its CR LF
     virtual opcode frames() const { return opcode::text; }
+    virtual bool is_encrypted() const { return false; }  // by Sawt's channel, whose key is the first message
 
     // Sent after the upgrade, a frame each. Where the server answers them, hear() says `welcome` to the answer; where
     // it does not, the phone counts as there once it has sent them.

@@ -5,6 +5,8 @@
 #include "tests/load/results.hpp"
 #include "tests/load/talk.hpp"
 
+#include <sodium.h>
+
 #include <algorithm>
 #include <exception>
 #include <iostream>
@@ -75,6 +77,7 @@ course_times take_through(course& all, const options& asked) {
 int run(options asked) {
     find_server(asked);
     talk{asked.server};  // says now, and not after a minute, that nobody answers
+    if (sodium_init() < 0) throw std::runtime_error("libsodium cannot start");
     if (asked.dialect == "sawt") open_vote(asked);
     const auto speaks = dialect_named(asked.dialect, asked);
     if (!speaks) throw std::runtime_error("there is no dialect " + asked.dialect + ": " + dialect_names());

@@ -84,6 +84,7 @@ options read_options(int argc, char** argv) {
         {"--at-once", "N", &asked.at_once, 4096, "connections that wait for an answer while the phones come (512)"},
         {"--joins-per-s", "R", &asked.joins_per_s, 100000,
             "phones arrive at that rate and say hello at once (0: all connect first)"},
+        {"--unencrypted", "", &asked.is_unencrypted, 0, "Sawt's phones speak in clear, as scripts do"},
         {"--one-address", "", &asked.one_address, 0, "all come from 127.0.0.1, not each from an address of its own"},
         {"--seconds", "S", &asked.seconds, 600, "how long is measured (5)"},
         {"--tallies-per-s", "R", &asked.tallies_per_s, 1000,

@@ -33,6 +33,7 @@ struct options {
     int at_once = 512;       // connections, then greetings, without an answer
     double joins_per_s = 0;  // 0: all connect first, and then all say hello
     bool one_address = false;
+    bool is_unencrypted = false;
     double seconds = 5;
 
     double tallies_per_s = 0;

@@ -50,12 +50,14 @@ std::string_view from_outer(std::string_view message, std::string_view name) {
 class sawt_messages : public dialect {
 public:
     explicit sawt_messages(const options& asked)
-        : path_("/ws/" + asked.vote.code),
+        : is_encrypted_(!asked.is_unencrypted),
+          path_("/ws/" + asked.vote.code + (is_encrypted_ ? "?box" : "")),
           ballots_(asked.vote.ballots),
           groups_(asked.vote.groups),
           follow_(R"({"type":"follow","item":")" + asked.vote.item + "\"}") {}
 
     bool has_publisher() const override { return false; }
+    bool is_encrypted() const override { return is_encrypted_; }
     std::string path(bool) const override { return path_; }
     std::string headers(bool) const override { return "Sec-WebSocket-Protocol: sawt.1\r\n"; }
 
@@ -112,6 +114,7 @@ public:
     std::string_view ping() const override { return R"({"type":"ping","t":0})"; }
 
 private:
+    bool is_encrypted_;
     std::string path_;
     std::vector<std::string> ballots_;  // what follows the id, to the end of the message
     std::vector<std::string> groups_;

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { after, before, describe, test } from 'node:test';
 import { promisify } from 'node:util';
 
-import { encryptBallot } from '../../web/phone/encryption/messages.js';
+import { fetchEncrypted } from '../../web/shared/channel.js';
 import { raceForKeys } from '../cli/key_race.mjs';
 import { Caller } from '../faults/caller.mjs';
 import { entriesOf, Ledger } from '../kill/ledger.mjs';
@@ -175,6 +175,25 @@ describe('three nodes', () => {
     );
   });
 
+  test('the channel works on every node, and with the key and number of another', async (t) => {
+    await workshop();
+    await (await deskAt(t, nodes[0])).act('open', 'one');
+    const { code } = nodes[0].workshop;
+    let offer = JSON.parse((await get(nodes.at(-1).ready, '/api/number')).text);
+    for (const { ready } of nodes) {
+      const phone = await connect({ ...ready, code }, {}, { encrypts: true });
+      t.after(phone.close);
+      const { entry } = await phone.cast('one', { choice: 'b' }),
+        answer = await fetchEncrypted(
+          phone.welcome.you.token,
+          `http://${ready.listen}/api/workshops/${code}/hello`,
+          { method: 'POST', body: '{"role":"voter"}' },
+          { offer, onOffer: (next) => (offer = next) },
+        );
+      assert.equal((await answer.json()).mine.one.entry, entry);
+    }
+  });
+
   test('a phone without a socket asks another node each time, and misses nothing', async (t) => {
     await workshop();
     const desk = await deskAt(t, nodes[0]),
@@ -200,13 +219,8 @@ describe('three nodes', () => {
     const desk = await deskAt(t, nodes[0]);
     const phones = await Promise.all([...nodes, ...nodes].map((node) => voterAt(t, node)));
     await desk.act('open', 'one');
-    const opened = await Promise.all(phones.map((phone) => phone.hears('change', (change) => change.do === 'open')));
-    for (const [at, phone] of phones.slice(0, 4).entries()) {
-      const { ballot_keys } = opened[at + 1], // which another node has sent
-        content = { ballot: { choice: 'b' }, secret: `sample-secret-no-${at}` },
-        encrypted = encryptBallot(content, phone.welcome.you.voter, ballot_keys['one/1']);
-      await phone.ask({ type: 'cast', id: `encrypted-${at}`, item: 'one', round: 1, encrypted });
-    }
+    await Promise.all(phones.map((phone) => phone.hears('change', (change) => change.do === 'open')));
+    for (const phone of phones.slice(0, 4)) await phone.cast('one', { choice: 'b' });
     await desk.hears('room', ({ connected, voted }) => connected === 6 && voted === 4);
     const elsewhere = await voterAt(t, nodes[1], phones[0].welcome.you.token);
     const replacement = await elsewhere.cast('one', { choice: 'c' });

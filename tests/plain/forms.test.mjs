@@ -14,10 +14,12 @@ const hostile = `"'><img src=x onerror=alert(1)> &amp; 100%+ح`;
 const poisoned = (whole) => JSON.parse(JSON.stringify(whole), (key, text) => (key === 'en' ? text + hostile : text));
 const indic = (number) => String(number).replace(/\d/g, (digit) => '٠١٢٣٤٥٦٧٨٩'[digit]);
 const withVote = (more) => ({ ...agenda(), items: [{ ...agenda().items[1], ...more }] });
+const behind_https = ['--public-url', 'https://vote.example.org'];
 const refreshed = (page) => page.visitor.open(page.next);
 
 async function hall(t, whole, ...open) {
-  const running = await server(t, poisoned(whole)),
+  const has_secret_vote = whole.items.some(({ secrecy }) => secrecy === 'secret'),
+    running = await server(t, poisoned(whole), has_secret_vote ? behind_https : undefined),
     desk = await facilitator(t, running);
   for (const item of open) await desk.act('open', { item });
   const entries = async (has) =>
@@ -223,6 +225,28 @@ for (const secrecy of ['pseudonymous', 'secret', 'named'])
     for (const page of [closed, await closed.follow('show=receipts')])
       assert.deepEqual([page.code('check'), page.code('receipt')], [check, receipt.code('receipt')]);
   });
+
+test('over plain HTTP, a secret vote has no form and takes no ballot, and an anonymous one says that it is not encrypted', async (t) => {
+  const whole = withVote({});
+  whole.items.push({ ...whole.items[0], id: 'chair', secrecy: 'secret' });
+  const running = await server(t, whole),
+    desk = await facilitator(t, running);
+  await desk.act('open', { item: 'one' });
+  const paper = await join(running);
+  assert.match(paper.text, /does not encrypt your answer/);
+  await desk.act('close', { item: 'one' });
+  await desk.act('open', { item: 'chair' });
+  const refusal = await paper.visitor.open(`/plain/${running.code}?lang=en`);
+  assert.match(refusal.text, /cannot encrypt a secret vote.*tablet or a paper ballot/);
+  assert.equal(refusal.form, undefined);
+  paper.form.action = paper.form.action.replace('item=one', 'item=chair');
+  assert.equal((await paper.send({ choice: 'lab' })).status, 403);
+  assert.doesNotMatch(await running.log('jsonl'), /"type":"sealed"/);
+
+  const secure = await server(t, whole, behind_https);
+  await (await facilitator(t, secure)).act('open', { item: 'one' });
+  assert.doesNotMatch((await join(secure)).text, /encrypt/);
+});
 
 test('only a repeated secret vote warns that its results can be compared', async (t) => {
   const { running, desk } = await hall(t, withVote({ secrecy: 'secret' }), 'one');

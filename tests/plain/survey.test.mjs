@@ -7,7 +7,10 @@ import { survey, surveyAgenda } from '../browser/room/survey.mjs';
 import { join } from './visitor.mjs';
 
 test('a survey is answered, skipped, resumed, changed and completed', async (t) => {
-  const { running, forEachVote, ballots } = await survey(t, surveyAgenda(4, { q3: { secrecy: 'secret' } }));
+  const { running, forEachVote, ballots } = await survey(t, surveyAgenda(4, { q3: { secrecy: 'secret' } }), [
+    '--public-url',
+    'https://vote.example.org',
+  ]);
   const waiting = await join(running),
     returns = () => waiting.visitor.open(`/plain/${running.code}?lang=en`);
   assert.match(waiting.text, /has not started yet/);

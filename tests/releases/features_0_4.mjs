@@ -2,9 +2,7 @@
 // high-contrast theme, a quorum of voting cards, encrypted ballots, and the transfer note of the server that prepared it.
 
 import assert from 'node:assert/strict';
-import { randomUUID } from 'node:crypto';
 
-import { sealBox } from '../../web/phone/encryption/sealed_box.js';
 import { assertServes, upload } from '../images/client.mjs';
 import { imageOf } from '../images/jpeg.mjs';
 import { png } from '../images/png.mjs';
@@ -45,14 +43,6 @@ async function imported(ready) {
   return workshopAt(ready, workshop.code);
 }
 
-async function castEncrypted(voter, item, ballot) {
-  const { ballot_keys } = await voter.next((message) => message.do === 'open' && message.ballot_keys),
-    { key, bytes } = ballot_keys[`${item}/1`],
-    content = JSON.stringify({ voter: voter.welcome.you.voter, secret: randomUUID(), ballot }).padEnd(bytes),
-    encrypted = Buffer.from(sealBox(Buffer.from(content), Buffer.from(key, 'base64'))).toString('base64');
-  return voter.ask({ type: 'cast', item, round: 1, encrypted });
-}
-
 /** Six card holders vote. `tied` ends 3 to 3, and the facilitator chooses b. `secret` ends 4, 1, 1. */
 export async function runTiedDay(ready) {
   const workshop = await imported(ready),
@@ -69,7 +59,7 @@ export async function runTiedDay(ready) {
 
   await desk.act('open', 'secret');
   for (const [at, voter] of voters.entries())
-    assert.equal((await castEncrypted(voter, 'secret', { choice: 'aaaabc'[at] })).type, 'receipt');
+    assert.equal((await voter.cast('secret', { choice: 'aaaabc'[at] })).type, 'receipt');
   await desk.act('close', 'secret');
   await desk.next(({ type, items }) => type === 'change' && items.some(({ id, check }) => id === 'secret' && check));
   await desk.act('show', 'tied', { theme: 'contrast' });

@@ -88,15 +88,6 @@ TEST_CASE("nobody can ask for a vote that was never shown") {
     CHECK_FALSE(b.last(b.joins(b.hello_with({{"also", {"v1"}}, {"since", 0}})), "welcome").contains("also"));
 }
 
-TEST_CASE("a token that came sealed is not told in the open after a second hello") {
-    day_bench b;
-    auto sealed = std::get<core::hello>(core::read_message(b.hello_with({})));
-    sealed.secretly = true;
-    b.hall.hello({0, 99}, sealed, b.now);
-    b.says({0, 99}, R"({"type":"hello","role":"voter"})");
-    CHECK_FALSE(b.last({0, 99}, "welcome")["you"].contains("token"));
-}
-
 TEST_CASE("phones get a sign of life every two seconds in a vote, else every six, and a tally when it has moved") {
     day_bench b;
     const auto new_voter = [&] { return b.joins(R"({"type":"hello","role":"voter"})"); };

@@ -1,5 +1,4 @@
 // What voters learn after the receipt, and how pages show their keys.
-#include "server/core/shown_key.hpp"
 #include "tests/room/bench.hpp"
 
 using namespace sawt;
@@ -11,14 +10,6 @@ std::string told_token(bench& b, member_id who) { return b.last(who, "welcome")[
 
 member_id comes_back(bench& b, const std::string& token) {
     return b.joins(R"({"type":"hello","role":"voter","token":")" + token + "\"}");
-}
-
-core::hello proven(const std::string& number, const std::string& key, core::role as = core::role::facilitator) {
-    core::hello says;
-    says.as = as;
-    says.number = number;
-    says.proof = core::answer_to(core::asked_of(number, as, "482913"), key);
-    return says;
 }
 
 }  // namespace
@@ -113,41 +104,6 @@ TEST_CASE("a voter is told which of their ballots stand, in each round, and whic
     CHECK_FALSE(b.last(comes_back(b, told_token(b, early)), "welcome")["you"].contains("left_out"));
 }
 
-TEST_CASE("a key is proven by an answer to the number of this socket, and to no other") {
-    bench b;
-    const member_id desk{0, 50}, thief{0, 51}, plain{0, 52};
-    b.hall.hello(desk, proven("one", "facilitator-key"), b.now);
-    CHECK(b.last(desk, "welcome")["role"] == "facilitator");
-
-    core::hello heard = proven("one", "facilitator-key");
-    heard.number = "two";  // what the thief's own socket began with
-    b.hall.hello(thief, heard, b.now);
-    CHECK(b.clients[thief].dismissed == "wrong-key");
-    heard.number.clear();  // a socket that asked for no number
-    b.hall.hello(plain, heard, b.now);
-    CHECK(b.clients[plain].dismissed == "wrong-key");
-
-    const member_id wall{0, 53}, wrong{0, 54};
-    b.hall.hello(wall, proven("three", "stage-key", core::role::stage), b.now);
-    CHECK(b.last(wall, "welcome")["role"] == "stage");
-    b.hall.hello(wrong, proven("four", "stage-key"), b.now);
-    CHECK(b.clients[wrong].dismissed == "wrong-key");
-}
-
-TEST_CASE("whoever proves a key is told the other keys so that nobody else can read them") {
-    bench b;
-    const member_id desk{0, 50};
-    b.hall.hello(desk, proven("one", "facilitator-key"), b.now);
-    const json pages = b.last(desk, "welcome")["pages"];
-    CHECK(pages.size() == 2);
-    CHECK(pages["veiled"] == core::veiled(R"({"phone":"p"})", "facilitator-key", pages["number"].get<std::string>()));
-    b.says(desk, R"({"type":"address","host":"v:80"})");
-    const json moved = b.last(desk, "join")["pages"];
-    CHECK(moved["veiled"] == core::veiled(R"({"phone":"q"})", "facilitator-key", moved["number"].get<std::string>()));
-    CHECK(moved["number"] != pages["number"]);
-    CHECK(b.last(b.facilitator(), "welcome")["pages"]["phone"] == "q");  // who sent a key reads as ever
-}
-
 TEST_CASE("a key that was changed ends whoever came in with an old one, and no phone") {
     bench b;
     b.open();
@@ -169,7 +125,7 @@ TEST_CASE("a key that was changed ends whoever came in with an old one, and no p
     CHECK(b.last(comes_back(b, token), "welcome")["mine"]["priorities"]["id"] == "ballot-1");
 }
 
-TEST_CASE("a phone makes its own token, and is not told it where it was sealed") {
+TEST_CASE("a phone makes its own token, and need not be told it") {
     bench b;
     b.open();
     const std::string secret = "00112233445566778899aabbccddeeff";
@@ -179,7 +135,7 @@ TEST_CASE("a phone makes its own token, and is not told it where it was sealed")
     CHECK(told_token(b, again) == token);
     core::hello says;
     says.token = secret;
-    says.secretly = true;
+    says.omits_token = true;
     b.hall.hello(sealed, says, b.now);
     const json you = b.last(sealed, "welcome")["you"];
     CHECK_FALSE(you.contains("token"));

@@ -3,6 +3,7 @@
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 
+import { openSocketChannel } from '../../web/shared/channel.js';
 import { hostOf } from './http.mjs';
 import { need } from './packages.mjs';
 import { random } from './random.mjs';
@@ -22,6 +23,7 @@ export class Connection {
   onMessage;
   socket;
   #taken = new WeakSet();
+  #channel;
   /** @type {string | undefined} undefined until a voter is welcomed */
   #followed;
 
@@ -29,23 +31,24 @@ export class Connection {
    * Opens a socket and sends the hello, if there is one. It does not wait for a reply.
    * @param {Workshop} workshop
    * @param {object} [hello]
-   * @param {{search?: string, headers?: object, follows?: boolean}} [options] `search` is the query of the URL, with its "?"
+   * @param {{search?: string, headers?: object, follows?: boolean, encrypts?: boolean}} [options] `search` is the query of the URL, with its "?"
    */
-  static async open(workshop, hello, { search = '', headers, follows = true } = {}) {
+  static async open(workshop, hello, { search = '', headers, follows = true, encrypts = false } = {}) {
     const connection = new Connection(),
-      url = `ws://${hostOf(workshop)}/ws/${workshop.code}${search}`,
+      url = `ws://${hostOf(workshop)}/ws/${workshop.code}${encrypts ? `?box&${search.slice(1)}` : search}`,
       socket = new WebSocket(url, 'sawt.1', { perMessageDeflate: false, headers });
     connection.socket = socket;
     /** @type {Promise<number>} the close code */
     connection.closed = new Promise((resolve) => socket.on('close', resolve));
     socket.on('error', () => {}); // "close" follows
-    socket.on('message', (text) => {
-      const message = JSON.parse(text);
+    socket.on('message', (frame, is_binary) => {
+      const message = JSON.parse(is_binary ? connection.#channel.decrypt(frame) : frame);
       if (follows) connection.#followProjector(message);
       connection.messages.push(message);
       connection.onMessage?.(message);
     });
     await once(socket, 'open');
+    if (encrypts) connection.#channel = openSocketChannel((await connection.next(({ type }) => type === 'key')).public);
     if (hello) connection.send({ type: 'hello', ...hello });
     return connection;
   }
@@ -60,8 +63,8 @@ export class Connection {
 
   /** Does nothing once the socket has closed. @param {object | string} message a string is sent as it is */
   send(message) {
-    if (this.socket.readyState === WebSocket.OPEN)
-      this.socket.send(typeof message === 'string' ? message : JSON.stringify(message));
+    const text = typeof message === 'string' ? message : JSON.stringify(message);
+    if (this.socket.readyState === WebSocket.OPEN) this.socket.send(this.#channel?.encrypt(text) ?? text);
   }
 
   /** Polls for the first matching message, which may have arrived already. @param {string} what for the error */

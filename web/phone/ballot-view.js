@@ -2,10 +2,11 @@
 // it alone; on a phone, vote-view.js adds sending and the slip.
 
 import { el, setAttr, setShown, setText } from '../shared/dom.js';
-import { privacyNotice } from './privacy_notice.js';
 import { createDock } from './dock.js';
 import { seedOf } from './order.js';
 import { createQuestion } from './paper.js';
+
+const PRIVACY_NOTICES = { written: 'shown_without_name', reopened: 'reopened_notice' };
 
 /** @typedef {import('../shared/wire.js').Item} Item */
 /** @typedef {import('../shared/wire.js').Ballot} Ballot */
@@ -90,7 +91,7 @@ export function createBallotView(context, item) {
       setShown(round, !!now.rounds?.[now.round - 1]?.numbered);
       question.update(now);
       setText(rule, kind?.rule(i18n, now) ?? '');
-      const notice = privacyNotice(now);
+      const notice = now.privacy_notice ? PRIVACY_NOTICES[now.privacy_notice] : '';
       setText(privacy, notice && i18n.t(notice));
       setShown(privacy, notice !== '');
       setShown(rules, !how.sent);

@@ -11,7 +11,7 @@ document.onreadystatechange = function () {
 if (!page.BigInt || !CSS.supports('selector(:not(a,b))'))
   location.replace('/plain' + location.pathname + location.search);
 else if (/^.\d{6}$/.test(location.pathname)) {
-  var query = (location.protocol === 'http:' ? '?number&' : '?') + location.search.slice(1);
+  var query = '?box&' + location.search.slice(1);
   page.begun = new WebSocket('ws' + location.origin.slice(4) + '/ws' + location.pathname + query, 'sawt.1');
   page.begun.said = [];
   page.begun.onmessage = function (/** @type {MessageEvent} */ event) {

@@ -13,7 +13,6 @@ export function wantedParts(state, shown, extras = []) {
   const parts = known.flatMap((item) => [
     isPlain(item) ? '' : 'secrecy',
     item?.kind === 'swot' ? 'swot' : partOf(item?.form?.ballot),
-    item?.secrecy === 'secret' ? 'encryption' : '',
   ]);
   return [...new Set([...parts, ...extras, ...(state.workshop?.ballots ?? []).map(partOf), 'results'])].filter(Boolean);
 }

@@ -3,37 +3,27 @@
 // not answer. However often it is sent, it is one ballot. A change of mind waits for the answer to what went before, which
 // could else arrive after it by the other way, and count in its place.
 
+import { randomId } from '../shared/random_id.js';
 import { pauseAfter } from '../shared/retry.js';
 import { CAST, RECEIPT, REFUSED } from '../shared/wire.js';
-import { hexOf } from './sealed.js';
 
 const KEY = 'outbox';
 const POST_MS = 1500; // unanswered so long: by the other way too
 
 /** @typedef {import('../shared/wire.js').Ballot} Ballot */
 /** @typedef {import('../shared/wire.js').Message} Message */
-/** @typedef {{id:string, item:string, round:number, ballot:Ballot, at:number, secret?:string, waits?:string, after?:Pending}} Pending `secret`: of a secret ballot, which is encrypted with it; `waits`: the server's reason to ask for patience; `after`: what goes first */
+/** @typedef {{id:string, item:string, round:number, ballot:Ballot, at:number, is_secret?:boolean, spare_bytes?:number, waits?:string, after?:Pending}} Pending `spare_bytes`: the padding that hides the ballot's length; `waits`: the server's reason to ask for patience; `after`: what goes first */
 /**
  * @typedef {object} Ways
  * @property {import('../shared/storage.js').Storage} storage
- * @property {(message: Message) => boolean} send false if there is no socket
- * @property {(message: Message) => Promise<Message|null>} post null if that did not work either
+ * @property {(message: Message, spare_bytes?: number) => boolean} send false if there is no socket
+ * @property {(message: Message, spare_bytes?: number) => Promise<Message|null>} post null if that did not work either
  * @property {(pending: Pending, answer: Message) => void} onAnswer a receipt or a final refusal
- * @property {(pending: Pending) => Message|null|undefined} [encrypt] the cast of a secret ballot; nothing until it can be made
  * @property {() => number} [now]
- * @property {(bytes: Uint8Array<ArrayBuffer>) => Uint8Array} [fill] random bytes
  */
 
 /** @param {Ways} ways */
-export function createOutbox({
-  storage,
-  send,
-  post,
-  onAnswer,
-  encrypt,
-  now = () => Date.now(),
-  fill = (bytes) => crypto.getRandomValues(bytes),
-}) {
+export function createOutbox({ storage, send, post, onAnswer, now = () => Date.now() }) {
   /** When each was last sent in this visit, how long it is waited for, and how often it was in vain. @type {Map<string, {at: number, wait: number, tries: number, pending: Pending}>} */
   const sent = new Map();
 
@@ -41,7 +31,6 @@ export function createOutbox({
   const all = () => storage.get(KEY) ?? {};
   /** @param {Record<string, Pending>} pending */
   const save = (pending) => (Object.keys(pending).length ? storage.set(KEY, pending) : storage.remove(KEY));
-  const newId = () => hexOf(fill(new Uint8Array(16)));
   const due = () => Object.values(all()).map((pending) => pending.after ?? pending);
 
   /** @param {string} item @param {number} round @returns {Pending|null} */
@@ -65,14 +54,14 @@ export function createOutbox({
   /** Sends what is due. Called often; does nothing most of the time. */
   function flush() {
     for (const pending of due()) {
-      const { id, item, round, ballot, secret } = pending,
+      const { id, item, round, ballot, spare_bytes } = pending,
         { at = 0, wait = 0, tries = 0 } = sent.get(id) ?? {};
       if (Math.abs(now() - at) < wait) continue;
-      const message = secret ? encrypt?.(pending) : { type: CAST, id, item, round, ballot };
-      if (!message) continue;
+      const message = { type: CAST, id, item, round, ballot };
       sent.set(id, { at: now(), wait: Math.max(POST_MS, pauseAfter(tries + 2)), tries: tries + 1, pending });
       // A socket on which the server asks for patience is sound.
-      if (!send(message) || (tries > 0 && !waiting(item, round)?.waits)) void post(message).then(settle);
+      if (!send(message, spare_bytes) || (tries > 0 && !waiting(item, round)?.waits))
+        void post(message, spare_bytes).then(settle);
     }
   }
 
@@ -83,15 +72,24 @@ export function createOutbox({
 
   return {
     waiting,
-    /** Keeps a ballot and sends it. The same ballot again, e.g. by a second tap, stays the same one. @param {string} item @param {number} round @param {Ballot} ballot @param {boolean} [is_secret] */
-    cast(item, round, ballot, is_secret) {
+    /**
+     * Keeps a ballot and sends it. The same ballot again, e.g. by a second tap, stays the same one.
+     * @param {string} item @param {number} round @param {Ballot} ballot @param {{secrecy?: string, ballot_bytes?: number}} [vote]
+     */
+    cast(item, round, ballot, { secrecy, ballot_bytes = 0 } = {}) {
       const before = waiting(item, round) ?? undefined;
       if (JSON.stringify(before?.ballot) === JSON.stringify(ballot)) return;
-      const secret = is_secret ? newId() : undefined;
-      save({
-        ...all(),
-        [`${item}/${round}`]: { id: newId(), item, round, ballot, secret, at: now(), after: before?.after ?? before },
-      });
+      const pending = {
+        id: randomId(16),
+        item,
+        round,
+        ballot,
+        at: now(),
+        after: before?.after ?? before,
+        is_secret: secrecy === 'secret',
+        spare_bytes: Math.max(0, ballot_bytes - new TextEncoder().encode(JSON.stringify(ballot)).length),
+      };
+      save({ ...all(), [`${item}/${round}`]: pending });
       flush();
     },
     /** A fresh connection: what the server already has is settled, all the rest goes out again. @param {Record<string, import('../shared/wire.js').Mine>} mine */

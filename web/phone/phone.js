@@ -200,11 +200,11 @@ function surveyModule() {
 }
 
 /** @param {import('./outbox.js').Pending} pending @param {import('../shared/wire.js').Message} answer */
-function answered({ item, round, ballot, secret }, answer) {
+function answered({ item, round, ballot, is_secret }, answer) {
   if (ballot.sheets) return; // handed in at each pause, which is nobody's news
   const { t } = wordsFor(item);
   if (answer.type === 'receipt') {
-    say(t(secret || Object.keys(ballot).length ? 'counted' : 'counted_abstain'));
+    say(t(is_secret || Object.keys(ballot).length ? 'counted' : 'counted_abstain'));
     try {
       navigator.vibrate?.(15);
     } catch {
@@ -265,10 +265,11 @@ function draw() {
     { item } = view;
   if (heard && item) wish.last = item.id;
   const has_receipts = !tablet && Object.keys({ ...state.mine, ...voting.receipts() }).length > 0;
-  // The welcome goes first on a slow link, unless the paper is missing.
+  // The encryption and the welcome go first on a slow link, unless the paper is missing.
   const extras = wantedExtras(state).filter((name) => !tablet || name !== 'questions');
   if (heard || (item && !kindOf(item)))
     late.want([...missing, ...wantedParts(state, item, extras), ...(has_receipts ? ['receipts'] : [])]);
+  late.want(['encryption']);
   const clock = { now: session.now(), local: Date.now() },
     failed = connection.phase === 'ended',
     context = contextFor(session, item?.id);

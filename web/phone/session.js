@@ -1,6 +1,7 @@
 // One workshop on this phone: the connection, what it tells, the outbox and the votes being made. It answers the server's
 // byes for the page, and has no view of its own: it calls back when there is something new to show.
 
+import { randomId } from '../shared/random_id.js';
 import { BEAT_MS, socketUrl } from '../shared/socket.js';
 import { createStore, openVotes } from '../shared/store.js';
 import { BYE, FOLLOW, HELLO, RECEIPT, REFUSED, WELCOME } from '../shared/wire.js';
@@ -9,8 +10,7 @@ import { long_code, namespaceOf, tablet } from './identity.js';
 import { openKept } from './kept.js';
 import { openLink } from './link.js';
 import { createOutbox } from './outbox.js';
-import { createRequests, in_the_open } from './requests.js';
-import { hexOf, sealed } from './sealed.js';
+import { createRequests } from './requests.js';
 import { createVoting } from './voting.js';
 
 /** @typedef {import('../shared/wire.js').Message} Message */
@@ -21,7 +21,7 @@ import { createVoting } from './voting.js';
  * @property {() => string} lang
  * @property {(pending: import('./outbox.js').Pending, answer: Message) => void} answered
  * @property {(item: import('../shared/wire.js').Item) => import('./kinds.js').Kind|null} kindOf
- * @property {Pick<import('./late.js').Late, 'get'|'want'>} late
+ * @property {Pick<import('./late.js').Late, 'get'>} late
  * @property {any} [workshop] as it came with the page, and
  * @property {any} [begun] the socket that its head opened
  */
@@ -29,7 +29,7 @@ import { createVoting } from './voting.js';
 const CALM_BEAT_MS = 6000; // from one sign of life to the next while no vote is open
 const OVERTAKING_MS = 10000; // so long a welcome that is older than a receipt may still be on its way
 
-const newToken = () => hexOf(crypto.getRandomValues(new Uint8Array(16)));
+const newToken = () => randomId(16);
 
 /** The phone makes its token, so that it need not be told, and has it on the disk before anybody hears of it. @param {string} code */
 export async function voterStorage(code) {
@@ -48,7 +48,6 @@ export function openSession(code, storage, page) {
   let connection = /** @type {import('../shared/socket.js').State} */ ({ phase: 'connecting', lost_ms: 0 });
   let heard = false, // a welcome, and not only what came with the page
     renewed = false,
-    shown_token = '',
     card_problem = '',
     full_text = '',
     followed = '',
@@ -59,22 +58,22 @@ export function openSession(code, storage, page) {
     asked = /** @type {string[]} */ ([]),
     asks = false;
   const fresh = /** @type {Set<Message>} */ (new Set()); // receipts
-  const ballot_keys = /** @type {Record<string, import('../shared/wire.js').BallotKey|null>} */ ({}); // by item and round
 
-  const post = createRequests(code, credentials, page.lang);
+  const encryption = () => page.late.get('encryption'),
+    post = createRequests(code, credentials, page.lang, encryption);
   const outbox = createOutbox({
     storage,
-    send: (message) => link.send(message),
+    send: (message, spare_bytes) => link.send(message, spare_bytes),
     post: postAsVoter,
     onAnswer: settled,
-    encrypt,
   });
   const voting = createVoting(storage, outbox, page.kindOf);
   const link = openLink(
     {
-      url: socketUrl(code) + (in_the_open ? '?number' : '?') + long_code,
+      url: `${socketUrl(code)}?box${long_code}`,
       begun: page.begun,
-      hello: (by, again) => (in_the_open && !by ? null : { ...hello(), ...proof(by, again) }),
+      openChannel: (server_key) => encryption()?.openSocketChannel(server_key),
+      hello: () => ({ ...hello(), token: token(), key: tablet || undefined, card: card() }),
       beat: () => (openVotes(store.state).length ? BEAT_MS : CALM_BEAT_MS),
       onMessage: receive,
       onState(state) {
@@ -83,20 +82,14 @@ export function openSession(code, storage, page) {
       },
       retryAfter: renewToken,
     },
-    (has, stop) => post({ ...hello(), ...has }, stop),
+    (has, stop) => post({ ...hello(), ...has }, { stop }),
   );
   if (page.workshop) store.dispatch({ type: WELCOME, entry: 0, workshop: page.workshop, mine: voting.recall({}, []) });
 
-  /** @param {Message} message that the socket did not take or has not answered */
-  function postAsVoter(message) {
+  /** @param {Message} message that the socket did not take or has not answered @param {number} [spare_bytes] */
+  function postAsVoter(message, spare_bytes) {
     link.ask();
-    return post({ ...message, ...person() });
-  }
-
-  /** @param {import('./outbox.js').Pending} pending @returns {Message|null|undefined} */
-  function encrypt(pending) {
-    page.late.want(['encryption']); // also if the vote has been removed meanwhile
-    return page.late.get('encryption')?.castOf(pending, session);
+    return post({ ...message, ...person() }, { spare_bytes });
   }
 
   /** They go each time: the same again changes nothing. */
@@ -119,13 +112,6 @@ export function openSession(code, storage, page) {
     };
   }
 
-  /** A socket knows its voter after the first time. @param {import('./sealed.js').Seal|null} by @param {boolean} again */
-  function proof(by, again) {
-    if (again && shown_token === token()) return {};
-    shown_token = token();
-    return by ? { sealed: sealed(by, credentials()) } : { token: token(), key: tablet || undefined, card: card() };
-  }
-
   /** In place of a token that this server does not know, once. @param {string} reason */
   function renewToken(reason) {
     if (reason !== 'wrong-token' || renewed) return false;
@@ -136,7 +122,6 @@ export function openSession(code, storage, page) {
   /** @param {Message} message */
   function receive(message) {
     listener?.(message);
-    Object.assign(ballot_keys, message.ballot_keys);
     if (message.type === BYE || message.type === WELCOME) full_text = message.reason === 'full' ? message.text : '';
     if (message.type === REFUSED || message.type === RECEIPT) outbox.answer(message);
     // A secret ballot came another way, and its receipt has neither id nor choice. A welcome matches it with this phone's own.
@@ -179,8 +164,8 @@ export function openSession(code, storage, page) {
 
   const session = {
     code,
-    ballot_keys,
     long_code,
+    encryption,
     voting,
     outbox,
     storage,

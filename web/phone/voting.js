@@ -180,7 +180,7 @@ export function createVoting(storage, outbox, kindOf) {
       refusals.delete(keyOf(item, item.round));
       if (grows) reopened.set(keyOf(item, item.round), true);
       else reopened.delete(keyOf(item, item.round));
-      outbox.cast(item.id, item.round, ballot, item.secrecy === 'secret');
+      outbox.cast(item.id, item.round, ballot, item);
     },
     /** The draft does not count, but is there again if the voter changes their mind. @param {Item} item */
     abstain(item) {
@@ -203,9 +203,10 @@ export function createVoting(storage, outbox, kindOf) {
       keep(DRAFTS, keyOf(item, item.round), null);
     },
     /** @param {Pending} pending @param {Message} answer */
-    answered({ item, round, ballot, secret }, answer) {
+    answered({ item, round, ballot, is_secret }, answer) {
       const key = keyOf({ id: item }, round);
       if (answer.type === 'receipt') {
+        const secret = is_secret ? answer.id : undefined; // what the ballot's code is made from
         keep(SENT, key, ballot);
         keep(RECEIPTS, key, { id: answer.id, secret, entry: answer.entry, code: answer.code, leaf: answer.leaf });
         if (!reopened.has(key)) keep(DRAFTS, key, null);

@@ -5,7 +5,7 @@ import { fileNameOf } from '../shared/file_name.js';
 import { bestMatch } from '../shared/language_choice.js';
 import { fileKeyOf, hasStrategy } from '../shared/purpose.js';
 import { saveFile } from '../shared/save_file.js';
-import { fetchWith } from '../shared/shown_key.js';
+import { fetchWith } from '../shared/key_request.js';
 import { openVotes } from '../shared/store.js';
 import { AUDIENCES } from './download_audiences.js';
 import { progressId, receive, watchPreparation } from './download_progress.js';

@@ -114,7 +114,7 @@ export function createRoundCard(i18n, files, chart) {
             [
               'abstained',
               i18n.t('abstained_term'),
-              sealed || !result || tally?.needs ? '–' : i18n.number(abstentionsIn(result.turnout)),
+              sealed || !result || (tally?.needs && cast > 0) ? '–' : i18n.number(abstentionsIn(result.turnout)),
             ],
             [
               'check',

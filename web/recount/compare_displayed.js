@@ -27,6 +27,7 @@ export const NOT_DISPLAYED = {
     'speaker_note outdated originals carries based_on settled own_rules',
     // For running the vote on phones and the projector.
     'shuffle results batch seconds ends then covered previous chart reasons current replaces replaced_by',
+    'ballot_bytes privacy_notice',
     // For hiding responses.
     'hide_requests hidden_options placeholders',
     // For the plan and the documents, which are not verified here.

@@ -1,6 +1,7 @@
 // The connection of a page that has a key: the desk, the wall, the records.
 
-import { answerTo, fetchWith, unveiled } from './shown_key.js';
+import { openSocketChannel } from './channel.js';
+import { fetchWith } from './key_request.js';
 import { connect, socketUrl } from './socket.js';
 import { withWholeResults } from './whole_results.js';
 import { HELLO } from './wire.js';
@@ -34,9 +35,10 @@ export async function fetchTally({ code, key, role }, { item, round }) {
 export function connectWith({ code, key, role, hello, onMessage, onState }) {
   const results = withWholeResults(onMessage, (tally) => fetchTally({ code, key, role }, tally));
   return connect({
-    url: `${socketUrl(code)}?number`,
-    hello: (asked) => asked && { type: HELLO, role, proof: answerTo(key, asked.number, role, code), ...hello() },
-    onMessage: (message) => results.hear(message.pages ? { ...message, pages: unveiled(key, message.pages) } : message),
+    url: `${socketUrl(code)}?box`,
+    openChannel: openSocketChannel,
+    hello: () => ({ type: HELLO, role, key, ...hello() }),
+    onMessage: (message) => results.hear(message),
     onState(state) {
       if (state.phase === 'ended') results.stop();
       onState(state);

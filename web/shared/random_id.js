@@ -1,4 +1,4 @@
-/** 96 random bits as 24 hexadecimal characters; getRandomValues is there on plain http too. */
-export function randomId() {
-  return [...crypto.getRandomValues(new Uint8Array(12))].map((byte) => byte.toString(16).padStart(2, '0')).join('');
+/** Random bytes in hexadecimal, by default 96 bits; getRandomValues is there on plain http too. */
+export function randomId(bytes = 12) {
+  return [...crypto.getRandomValues(new Uint8Array(bytes))].map((byte) => byte.toString(16).padStart(2, '0')).join('');
 }

@@ -6,7 +6,7 @@
 // over what came before its sleep as if it were new.
 
 import { SELDOM_MS, pauseAfter } from './retry.js';
-import { BYE, NUMBER, PACE, PING, PONG, REST, SUBPROTOCOL, WELCOME } from './wire.js';
+import { BYE, KEY, PACE, PING, PONG, REST, SUBPROTOCOL, WELCOME } from './wire.js';
 
 export const BEAT_MS = 2000; // the server gives a sign of life so often
 const GRACE_MS = 1000; // for a sign of life, and then for the answer to a ping
@@ -20,6 +20,7 @@ const FINAL_CODES = { 1009: 'too-big', 4400: 'bad-message', 4401: 'wrong-key', 4
 const FINAL = /^(wrong|key|unknown|workshop|archived|too-big|bad)/; // reasons of byes that are for good
 
 /** @typedef {import('./wire.js').Message} Message */
+/** @typedef {import('./channel.js').SocketChannel} Channel */
 /** @typedef {{phase:'connecting'|'open'|'lost'|'ended', lost_ms:number, reason?:string, text?:string}} State */
 /**
  * @typedef {object} Env what the browser gives, replaced in tests
@@ -35,7 +36,8 @@ const FINAL = /^(wrong|key|unknown|workshop|archived|too-big|bad)/; // reasons o
 /**
  * @typedef {object} Options
  * @property {string} url
- * @property {(asked: any, again: boolean) => Message|null} hello made anew each time; null waits for what a socket with `?number` begins with
+ * @property {() => Message} hello made anew each time
+ * @property {(server_key: string) => Channel|undefined} [openChannel] for a URL with `?box`; nothing is sent until it gives a channel
  * @property {(message: Message) => void} onMessage each message, byes and pongs included
  * @property {(state: State) => void} onState on each change, and every half second while the link is in doubt or lost
  * @property {(reason: string) => boolean} [retryAfter] may turn a bye that ends everything into one more try
@@ -44,7 +46,7 @@ const FINAL = /^(wrong|key|unknown|workshop|archived|too-big|bad)/; // reasons o
  * @property {boolean} [rests] nothing is heard or tried while nobody sees the page
  * @property {WebSocket & {said: string[]}} [begun] opened before this script came, with what it has heard
  */
-/** @typedef {{socket: WebSocket, since: number, asked: Message|null, greeted: boolean}} Line */
+/** @typedef {{socket: WebSocket, since: number, server_key?: string, channel?: Channel}} Line */
 /** @typedef {ReturnType<typeof connect>} Socket */
 
 /** The address of the workshop's WebSocket beside this page. @param {string} code */
@@ -72,7 +74,17 @@ export function browserEnv() {
 
 /** @param {Options} options @param {Env} [env] */
 export function connect(options, env = browserEnv()) {
-  const { url, hello, onMessage, onState, retryAfter = () => false, beat = () => BEAT_MS, spared, begun } = options;
+  const {
+    url,
+    hello,
+    openChannel,
+    onMessage,
+    onState,
+    retryAfter = () => false,
+    beat = () => BEAT_MS,
+    spared,
+    begun,
+  } = options;
   let current = /** @type {Line|null} */ (null), // has been welcomed
     trial = /** @type {Line|null} */ (null); // has not; one at a time, since a browser lets a second one wait for the first
   /** @type {State['phase']} */
@@ -106,8 +118,10 @@ export function connect(options, env = browserEnv()) {
 
   /** @param {WebSocket} socket @param {string[]} [said] */
   function adopt(socket, said = []) {
-    const line = (trial = { socket, since: env.now(), asked: null, greeted: false });
+    /** @type {Line} */
+    const line = (trial = { socket, since: env.now() });
     const counts = () => line === trial || line === current;
+    socket.binaryType = 'arraybuffer';
     socket.onopen = () => greet(line);
     socket.onmessage = ({ data }) => counts() && receive(line, data);
     socket.onclose = ({ code }) => counts() && lose(line, code);
@@ -115,12 +129,13 @@ export function connect(options, env = browserEnv()) {
     for (const data of said) receive(line, data);
   }
 
-  /** @param {Line} line @param {string} data */
+  /** @param {Line} line @param {string|ArrayBuffer} data */
   function receive(line, data) {
     let message;
     try {
-      message = JSON.parse(data);
+      message = JSON.parse(typeof data === 'string' ? data : (line.channel?.decrypt(data) ?? ''));
     } catch {
+      if (typeof data !== 'string') lose(line);
       return;
     }
     if (!message || typeof message.type !== 'string') return;
@@ -137,8 +152,8 @@ export function connect(options, env = browserEnv()) {
       callOff();
       report();
     }
-    if (message.type === NUMBER) {
-      line.asked = message;
+    if (message.type === KEY) {
+      line.server_key = message.public;
       greet(line);
     }
     hand(message);
@@ -247,14 +262,16 @@ export function connect(options, env = browserEnv()) {
 
   /** @param {Line|null} line */
   function greet(line) {
-    const said = line?.socket.readyState === 1 && hello(line.asked, line.greeted);
-    if (said) line.greeted = transmit(line, said);
+    if (line?.socket.readyState !== 1) return;
+    if (line.server_key) line.channel ??= openChannel?.(line.server_key);
+    if (line.channel || !openChannel) transmit(line, hello());
   }
 
-  /** @param {Line|null} line @param {Message} message */
-  function transmit(line, message) {
+  /** @param {Line|null} line @param {Message} message @param {number} [spare_bytes] */
+  function transmit(line, message, spare_bytes) {
     if (line?.socket.readyState !== 1) return false;
-    line.socket.send(JSON.stringify(message));
+    const text = JSON.stringify(message);
+    line.socket.send(line.channel?.encrypt(text, spare_bytes) ?? text);
     return true;
   }
 
@@ -265,8 +282,8 @@ export function connect(options, env = browserEnv()) {
   else open();
 
   return {
-    /** @param {Message} message @returns {boolean} whether it left; nothing is kept for later */
-    send: (message) => transmit(current, message),
+    /** @param {Message} message @param {number} [spare_bytes] of padding @returns {boolean} whether it left; nothing is kept for later */
+    send: (message, spare_bytes) => transmit(current, message, spare_bytes),
     /** Says hello again, after a change of group or language. */
     hello: () => [current, trial].forEach(greet),
     /** What came by another way. A welcome there has won against a socket that is still in doubt. @param {Message} message */

@@ -18,7 +18,7 @@ export const ASK = 'ask';
 export const UPVOTE = 'upvote';
 
 // From the server.
-export const NUMBER = 'number';
+export const KEY = 'key';
 export const WELCOME = 'welcome';
 export const RECEIPT = 'receipt';
 export const REFUSED = 'refused';
@@ -158,6 +158,8 @@ export const SOURCES_MAX = 200;
  * @property {{word:string, item:string, text:T}[]} [hide_requests] each with the vote and its text that quote the word
  * @property {{word:string, text:T}[]} [covered] words that were taken down, for those who may show them again
  * @property {boolean} [shuffle]
+ * @property {'written'|'reopened'} [privacy_notice] of an open anonymous vote: why others may see or work out the answer
+ * @property {number} [ballot_bytes] of an open vote: the length to which a phone pads its ballot
  * @property {OptionReasons[]} [reasons] of a request for reasons, or on phones of a vote that has some
  * @property {{date: string, ranks: Record<string, number>}} [previous] its options' ranks at the group's last workshop; not on phones
  * @property {'columns'|'bars'|'donut'} [chart] automatic if absent, or if it does not suit the method
@@ -324,7 +326,6 @@ export const SOURCES_MAX = 200;
 /** @typedef {{winner:string, loser:string}|{tie:string[]}|{skip:string[]}} Pair */
 /** @typedef {{what?:string, lead?:string, with?:string, step?:string, by?:string, cost?:string, sign?:string}} Project what a table wrote down of one */
 /** @typedef {{choice?:string, approve?:string[], points?:Record<string, number>, scores?:Record<string, any>, ranking?:(string|string[])[], pairs?:Pair[], words?:string[], categories?:string[], number?:string|number, table?:string, after?:number, seen?:number, ids?:number[], sheets?:Project[], withheld?:true}} Ballot `{}` abstains; `withheld`: a secret one that this phone did not cast */
-/** @typedef {{key:string, bytes:number}} BallotKey the public key of an open secret round, and the length to which its ballots are padded */
 /** @typedef {{round:number, id:string, ballot:Ballot, entry?:number, code?:string, edits?:{seen:number, projects:(ProjectEdit|null)[]}}} Mine `edits`: the facilitator's, to a table's sheet */
 /** @typedef {Partial<Record<keyof Project, Record<string, string>>>} Translations by question, then by language */
 /** @typedef {{corrected?:Project, hidden?:true|(keyof Project)[]}} ProjectEdit */

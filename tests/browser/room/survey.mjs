@@ -17,8 +17,8 @@ export function surveyAgenda(count, changes = {}) {
 }
 
 /** A server with this survey, which has not started yet. */
-export async function survey(t, plan) {
-  const running = await server(t, plan),
+export async function survey(t, plan, args) {
+  const running = await server(t, plan, args),
     desk = await facilitator(t, running);
   const forEachVote = async (command, members) => {
     for (const { id, kind } of plan.items) if (kind === 'vote') await desk.act(command, { item: id, ...members });

@@ -3,6 +3,9 @@
 
 import http from 'node:http';
 import net from 'node:net';
+import { buffer } from 'node:stream/consumers';
+
+import { decryptRequest, impostor_key } from './impostor.mjs';
 
 const reportPath = '/the-policy-stopped-this';
 
@@ -40,7 +43,7 @@ export class Witness {
     return witness;
   }
 
-  #pass(asked, answer) {
+  async #pass(asked, answer) {
     if (asked.url === reportPath) return this.#note(asked, answer);
     const { method, url: path } = asked;
     if (this.own[path]) {
@@ -48,23 +51,32 @@ export class Witness {
       return void Promise.resolve(this.own[path]()).then((text) => answer.end(text));
     }
     if (this.loses(path)) return void asked.socket.destroy();
-    const lies = this.liesAbout(path) && (method === 'GET' || /\/(proof|consistency)$/.test(path)) ? this.lies : null;
+    const decrypted = await decryptRequest(asked),
+      lies = this.#liesTo(asked),
+      retells = lies || decrypted,
+      headers = { ...asked.headers, ...(retells && { 'accept-encoding': 'identity' }) };
+    if (decrypted)
+      Object.assign(headers, {
+        authorization: `Bearer ${decrypted.credential}`,
+        'content-length': decrypted.body.length,
+      });
     const onward = http.request(
       {
         host: '127.0.0.1',
         port: this.targetPort,
         method,
         path,
-        headers: { ...asked.headers, ...(lies && { 'accept-encoding': 'identity' }) },
+        headers,
       },
       (reply) => {
         const pairs = headersOf(reply.rawHeaders).map(([name, value]) => [
           name,
           name.toLowerCase() === 'content-security-policy' ? `${value}; report-uri ${reportPath}` : value,
         ]);
+        if (decrypted) pairs.push(['Sawt-Content-Type', reply.headers['content-type']]);
         answer.writeHead(
           reply.statusCode,
-          pairs.filter(([name]) => !lies || name.toLowerCase() !== 'content-length').flat(),
+          pairs.filter(([name]) => !retells || name.toLowerCase() !== 'content-length').flat(),
         );
         const seen = {
           method,
@@ -75,18 +87,27 @@ export class Witness {
         };
         this.answers.push(seen);
         reply.on('data', (bytes) => (seen.bytes += bytes.length));
-        if (lies) return void this.#retell(reply, answer, (text) => lies(path, text));
-        reply.pipe(answer);
+        if (!retells) return void reply.pipe(answer);
+        buffer(reply).then(
+          (bytes) => {
+            const is_boxed = 'sawt-content-type' in reply.headers,
+              told = lies && !is_boxed ? Buffer.from(lies(path, bytes.toString())) : bytes;
+            answer.end(decrypted?.encrypt(told) ?? told);
+          },
+          () => answer.destroy(),
+        );
       },
     );
     onward.on('error', () => answer.destroy());
-    asked.pipe(onward);
+    if (decrypted) onward.end(decrypted.body);
+    else asked.pipe(onward);
   }
 
-  #retell(reply, answer, change) {
-    let text = '';
-    reply.setEncoding('utf8').on('data', (part) => (text += part));
-    reply.on('end', () => answer.end(change(text)));
+  /** To lie inside the channel, it first gives the page its own key. */
+  #liesTo({ method, url: path }) {
+    if (this.lies && path === '/api/number')
+      return (_, text) => JSON.stringify({ ...JSON.parse(text), public: impostor_key });
+    return this.liesAbout(path) && (method === 'GET' || /\/(proof|consistency)$/.test(path)) ? this.lies : null;
   }
 
   #note(asked, answer) {

@@ -42,7 +42,8 @@ const priorities = (phones, seconds) => ({
 export const headlineCases = [priorities(300, 10), priorities(10_000, 30)];
 export const shortHeadlineCases = [priorities(300, 3), priorities(10_000, 6)];
 
-const underLoad = (load, serve) => (build, share) => run({ ...cell('sawt', load, { serve }), build }, share);
+const underLoad = (load, serve) => (build, share) =>
+  run({ ...cell('sawt', { ...load, '--unencrypted': true }, { serve }), build }, share); // all releases speak that
 
 /** @type {Case[]} */
 export const serverCases = [

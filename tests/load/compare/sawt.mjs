@@ -32,7 +32,6 @@ export async function sawt(folder, { bytes, agenda, build = { program }, serve =
     build.env,
   );
   const { line } = await ready(server);
-  await fetch(`http://${JSON.parse(line).listen}/api/number`); // answered once its key pair is made, which no phone should be charged with
   writeFileSync(file, line);
   return { ...server, ready: file };
 }

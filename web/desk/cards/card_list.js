@@ -1,8 +1,7 @@
 // The workshop's voting cards and participant list, as the console last read them. Failures are thrown as errors whose
 // message is for the organiser.
 
-import { randomId } from '../../shared/random_id.js';
-import { fetchWith, unveiled, veiled } from '../../shared/shown_key.js';
+import { fetchWith } from '../../shared/key_request.js';
 import { askOrThrow } from '../state/ask.js';
 
 /**
@@ -43,7 +42,7 @@ export function createCardList(desk, key, onChange) {
     throw new Error(error?.text ?? i18n.t('cards_no_answer'));
   }
 
-  const read = async (/** @type {string} */ path) => unveiled(key, await (await request(path)).json());
+  const read = async (/** @type {string} */ path) => (await request(path)).json();
 
   async function load() {
     const mine = ++loads,
@@ -77,11 +76,7 @@ export function createCardList(desk, key, onChange) {
     async changeRows(change) {
       for (let attempt = 0; attempt < SAVE_ATTEMPTS; attempt++) {
         const rows = change(roster.rows).sort((a, b) => a.card - b.card),
-          number = randomId(),
-          body = JSON.stringify({
-            number,
-            veiled: veiled(key, number, JSON.stringify({ edition: roster.edition, rows })),
-          }),
+          body = JSON.stringify({ edition: roster.edition, rows }),
           { ok } = await request('roster', { method: 'POST', body });
         await load();
         if (ok) return;

@@ -1,10 +1,11 @@
 // Runs the simulated participants of a rehearsal or the sample from the console. They use the public protocol like any phone: ballots go
 // by HTTP, and a socket that only says hello makes them count as connected.
 
+import { fetchEncrypted, openSocketChannel } from '../../shared/channel.js';
 import { randomId } from '../../shared/random_id.js';
 import { openVotes } from '../../shared/store.js';
 import { openStorage } from '../../shared/storage.js';
-import { HELLO, REST, SUBPROTOCOL } from '../../shared/wire.js';
+import { HELLO, KEY, REST, SUBPROTOCOL } from '../../shared/wire.js';
 import { isStory, sampleBallot, sampleGroup } from '../sample/story.js';
 import { answersOf, surveyAnswers } from './answers.js';
 import { fraction, groupOf } from './ballots.js';
@@ -66,9 +67,8 @@ export function createSimulation(code, i18n, getState) {
     due.set(work, Infinity);
     requests += 1;
     try {
-      const answer = await fetch(`/api/workshops/${code}/${route}${query()}`, {
+      const answer = await fetchEncrypted(token, `/api/workshops/${code}/${route}${query()}`, {
         method: 'POST',
-        headers: { Authorization: `Bearer ${token}` },
         body: JSON.stringify({ ...message, name, group: group ?? undefined }),
       });
       const { retry, reason } = await answer.json();
@@ -88,11 +88,18 @@ export function createSimulation(code, i18n, getState) {
     if (!isDue(work, 0)) return;
     if (who.index >= SOCKETS_MAX) return void post(work, who, 'hello', { type: HELLO, role: 'voter' });
     due.set(work, Infinity);
-    const socket = new WebSocket(`${location.origin.replace(/^http/, 'ws')}/ws/${code}${query()}`, SUBPROTOCOL);
-    socket.onopen = () => {
-      const { token, name, group } = who;
-      socket.send(JSON.stringify({ type: HELLO, role: 'voter', token, name, group: group ?? undefined }));
-      socket.send(JSON.stringify({ type: REST }));
+    const url = `${location.origin.replace(/^http/, 'ws')}/ws/${code}?box&${query().slice(1)}`,
+      socket = new WebSocket(url, SUBPROTOCOL);
+    socket.onmessage = ({ data }) => {
+      socket.onmessage = null;
+      const first = JSON.parse(data);
+      if (first.type !== KEY) return;
+      const { token, name, group } = who,
+        channel = openSocketChannel(first.public);
+      socket.send(
+        channel.encrypt(JSON.stringify({ type: HELLO, role: 'voter', token, name, group: group ?? undefined })),
+      );
+      socket.send(channel.encrypt(JSON.stringify({ type: REST })));
     };
     socket.onclose = () => due.set(work, Date.now() + RETRY_MS);
     sockets.set(who.index, socket);

@@ -5,7 +5,7 @@ import { fileNameOf } from '../../shared/file_name.js';
 import { nearby } from '../../shared/page_keys.js';
 import { callWalls } from '../../shared/remote.js';
 import { saveFile } from '../../shared/save_file.js';
-import { fetchWith, linkPrefix, unveiled } from '../../shared/shown_key.js';
+import { fetchWith } from '../../shared/key_request.js';
 import { timeoutSignal } from '../components/old_browsers.js';
 
 /** @typedef {'template' | 'repeat' | 'same-group' | 'another-group'} CopyAs see docs/agenda-format.md */
@@ -56,6 +56,7 @@ import { timeoutSignal } from '../components/old_browsers.js';
  */
 
 const STATUS_WITHIN_MS = 5000;
+const ACCESS_LINK_KEY = /^(manager|viewer)-[\da-f]{8}-/;
 const PLAN_WITHIN_MS = 20_000;
 
 export class ApiError extends Error {
@@ -78,7 +79,8 @@ export async function callApi(i18n, key, path, body, signal) {
   });
   if (answer.ok) return answer;
   const { error } = await answer.json().catch(() => ({}));
-  if (answer.status === 401) throw new ApiError(i18n.t(linkPrefix(key) ? 'link_invalid' : 'lobby_key'), 'wrong-key');
+  if (answer.status === 401)
+    throw new ApiError(i18n.t(ACCESS_LINK_KEY.test(key) ? 'link_invalid' : 'lobby_key'), 'wrong-key');
   throw new ApiError(error?.cause_text ?? error?.text ?? i18n.t('no_answer'), error?.reason);
 }
 
@@ -103,7 +105,7 @@ export function createAdminApi(i18n, admin_key) {
   /** @param {string} path @returns {Promise<any>} */
   const readStatus = async (path) => (await call(admin_key, path, undefined, timeoutSignal(STATUS_WITHIN_MS))).json();
   /** @param {string} path under /api @param {Body} [body] @returns {Promise<any>} */
-  const read = async (path, body) => unveiled(admin_key, await (await call(admin_key, path, body)).json());
+  const read = async (path, body) => (await call(admin_key, path, body)).json();
   /** @param {string} path under /api @param {object} body */
   const post = (path, body) => read(path, JSON.stringify(body));
   /** @param {string} path under /api/workshops @param {string} [body] @returns {Promise<any>} */

@@ -1,6 +1,6 @@
 // Fetches the printed texts that a page's state does not have. The console, the projects page and the results page use it.
 
-import { fetchWith } from '../../shared/shown_key.js';
+import { fetchWith } from '../../shared/key_request.js';
 import { newsOf, partsOf, printedTexts, writingLanguage } from '../plan/register.js';
 import { allQuestions } from '../questions/all_questions.js';
 

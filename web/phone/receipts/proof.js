@@ -29,7 +29,6 @@ import { same } from '../voting.js';
  * @typedef {object} Ways
  * @property {string} origin of the log, which its key is named after
  * @property {(what: string) => Promise<any>} ask for a proof: the JSON that came, null where the log has no such entry; throws where no proof came
- * @property {(ballot: {item: string, round: number, code: string, entry: number}) => Promise<any>} askSecret the same for a secret ballot, encrypted
  * @property {() => Known|null} known
  * @property {(known: Known) => void} learn
  */
@@ -86,7 +85,7 @@ function isOf({ leaf: kept, code }, leaf) {
   return shortCode(leaf) === code && (bytes === null || sameBytes(bytes, leaf));
 }
 
-/** The code that stands over a secret ballot once it is opened: only who made its secret, or the id of one sent in clear, can make it. @param {string} id */
+/** The code that stands over a secret ballot once it is opened: only who made its id can make it. @param {string} id */
 export const codeOf = (id) => shortCode(sha256(new TextEncoder().encode(id)));
 
 /** Whether an entry is the ballot that was sent. @param {string} line the entry @param {Uint8Array} leaf @param {Secret} secret @param {string} code */
@@ -115,7 +114,7 @@ export async function checkReceipt(receipt, ways, secret) {
     // What was known before the question; by the time of the answer another look, or another tab, may have learnt of a longer log.
     const known = ways.known(),
       proof = await (secret && code
-        ? ways.askSecret({ item: secret.item, round: secret.round, code, entry: receipt.entry })
+        ? ways.ask(`proof?item=${secret.item}&round=${secret.round}&code=${code}`)
         : ways.ask(`proof?entry=${receipt.entry}`));
     Object.assign(outcome, { proof, known });
     if (!proof) return ended(secret ? 'unopened' : 'gone');

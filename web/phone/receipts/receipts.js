@@ -32,12 +32,9 @@ const STAMPS = /** @type {const} */ ({
   checking: 'kept',
 });
 
-/** @param {Session} session @param {import('../late.js').Late} [late] needed for secret ballots @returns {import('./proof.js').Ways} */
-function waysOf({ code, long_code, storage }, late) {
+/** @param {Session} session @returns {import('./proof.js').Ways} */
+function waysOf({ code, long_code, storage, encryption }) {
   return {
-    askSecret(ballot) {
-      return late?.get('encryption').fetchProof(this.ask, ballot);
-    },
     origin: `sawt/${code}`,
     async ask(what) {
       const stop = new AbortController(),
@@ -45,10 +42,9 @@ function waysOf({ code, long_code, storage }, late) {
       try {
         // The query identifies a ballot, so it stays out of the URL, which proxies log.
         const [route, query] = what.split('?');
-        const answer = await fetch(`/api/workshops/${code}/${route}`, {
+        const answer = await encryption().fetchEncrypted('', `/api/workshops/${code}/${route}`, {
           method: 'POST',
           body: query + long_code,
-          cache: 'no-store',
           signal: stop.signal,
         });
         const said = await answer.json();
@@ -205,7 +201,7 @@ function createCard(i18n) {
 }
 
 /** @param {import('../phone.js').Context} context @param {Session} session */
-export function createReceipts({ i18n, late, say, refresh }, session) {
+export function createReceipts({ i18n, say, refresh }, session) {
   const title = el('h1', { tabindex: -1 }),
     text = el('p', { class: 'soft' }),
     wall = el('p', { class: 'soft' }),
@@ -239,7 +235,7 @@ export function createReceipts({ i18n, late, say, refresh }, session) {
     again,
     back,
   );
-  const ways = waysOf(session, late),
+  const ways = waysOf(session),
     cards = /** @type {WeakMap<Element, ReturnType<typeof createCard>>} */ (new WeakMap());
   const outcomes = /** @type {Map<string, Outcome>} */ (new Map());
   let working = false,
@@ -282,8 +278,7 @@ export function createReceipts({ i18n, late, say, refresh }, session) {
   /** The closed votes for which something was entered here, but no ballot arrived. */
   const missedVotes = () => missedOf(known, session.voting).filter(({ changed }) => !changed);
 
-  /** A secret ballot waits for the module that encrypts the request. */
-  const unchecked = () => all().find(({ id, secret }) => !outcomes.has(id) && (!secret || late.get('encryption')));
+  const unchecked = () => all().find(({ id }) => !outcomes.has(id));
 
   /** One after the other: what one look learns, the next compares with. */
   async function check() {

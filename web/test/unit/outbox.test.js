@@ -27,7 +27,6 @@ function world(disk = area()) {
     posted: [],
     answers: [],
     reply: /** @type {any} */ (null),
-    counter: 0,
   };
   const storage = openStorage('t.', disk);
   const outbox = createOutbox({
@@ -39,7 +38,6 @@ function world(disk = area()) {
       return w.reply;
     },
     onAnswer: (pending, answer) => w.answers.push({ pending, answer }),
-    fill: (bytes) => bytes.fill(++w.counter),
   });
   return { w, outbox, storage, disk };
 }
@@ -48,7 +46,7 @@ const receipt = (id, more = {}) => ({ type: 'receipt', id, item: 'a', round: 1, 
 test('a ballot goes out at once and is forgotten with its receipt', () => {
   const { w, outbox } = world();
   outbox.cast('a', 1, { choice: 'x' });
-  assert.deepEqual(w.sent, [{ type: 'cast', id: '01'.repeat(16), item: 'a', round: 1, ballot: { choice: 'x' } }]);
+  assert.deepEqual(w.sent, [{ type: 'cast', id: w.sent[0].id, item: 'a', round: 1, ballot: { choice: 'x' } }]);
   assert.match(w.sent[0].id, /^[A-Za-z0-9_-]{8,64}$/);
   assert.equal(outbox.waiting('a', 1)?.ballot.choice, 'x');
   outbox.answer(receipt(w.sent[0].id));
@@ -223,12 +221,10 @@ function voter(disk = area()) {
   const mine = /** @type {Record<string, any>} */ ({});
   const storage = openStorage('t.', disk);
   const sent = /** @type {any[]} */ ([]);
-  let counter = 0;
   const outbox = createOutbox({
     storage,
     send: (m) => !!sent.push(m),
     post: async () => null,
-    fill: (bytes) => bytes.fill(++counter),
     onAnswer: (pending, answer) => {
       voting.answered(pending, answer);
       if (answer.type === 'receipt') mine[pending.item] = { ...answer, ballot: pending.ballot };

@@ -237,8 +237,7 @@ test('a secret ballot is found by the code that only its phone can make, and mus
       receipt,
       {
         origin: 'sawt/482913',
-        ask: log.ask,
-        async askSecret(what) {
+        async ask(what) {
           asked.push(what);
           return change && { ...(await log.ask('proof?entry=7')), line, ...change };
         },
@@ -249,7 +248,7 @@ test('a secret ballot is found by the code that only its phone can make, and mus
     );
   const found = await check(secret);
   assert.deepEqual([found.verdict, found.code], ['found', code]);
-  assert.deepEqual(asked, [{ item: 's', round: 2, code, entry: 4 }]);
+  assert.deepEqual(asked, [`proof?item=s&round=2&code=${code}`]);
   assert.equal((await check({ ...secret, ballot: { points: { a: 1 } } })).why, 'unlike');
   assert.equal((await check({ ...secret, round: 1 })).why, 'unlike');
   assert.equal((await check(secret, { line: line.replace('"n":3', '"n":4') })).why, 'unlike');

@@ -174,7 +174,7 @@ test('phone: what is said of a secret or named vote is fetched before its paper,
   assert.deepEqual(wantedParts(state(vote(), ranked), ranked), ['secrecy', 'ranking', 'results']);
   assert.deepEqual(
     wantedParts(state(vote({ form: forms.score }), { ...ranked, status: 'waiting', secrecy: 'secret' }), null),
-    ['scores', 'secrecy', 'ranking', 'encryption', 'results'],
+    ['scores', 'secrecy', 'ranking', 'results'],
   );
   assert.deepEqual(wantedParts(state(vote(), vote({ id: 'w', secrecy: 'pseudonymous' })), null), ['results']);
 });
