@@ -1,9 +1,15 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(sawt VERSION 0.9.0 DESCRIPTION "From a room full of people to an agreed, provable strategy" LANGUAGES CXX ASM)
 
-set(CMAKE_CXX_STANDARD 20)
+# The files for Windows and ARM64 come from Debian's cross compilers, so the sources use only the part of C++23 that GCC 12 has.
+if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16 AND NOT CMAKE_CROSSCOMPILING)
+  message(FATAL_ERROR "Building Sawt needs GCC 16 or newer, and this is ${CMAKE_CXX_COMPILER_VERSION}. See docs/install.md.")
+endif()
+
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)  # there are none, and a scanned source cannot be compiled in a batch
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 
 get_property(is_multi_config GLOBAL PROPERTY GENERATOR_IS_MULTI_CONFIG)
@@ -74,7 +80,7 @@ if(SAWT_SANITIZE)
     add_link_options(-static-libasan -static-libubsan)
   endif()
   if(SAWT_SANITIZE MATCHES thread AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
-    add_compile_options(-Wno-tsan)  # gcc 12 warns on atomic_thread_fence inside Asio, which is sound
+    add_compile_options(-Wno-tsan)  # GCC warns on atomic_thread_fence inside Asio, which is sound
   endif()
 endif()
 

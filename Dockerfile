@@ -4,7 +4,8 @@ ARG BASE=debian:12-slim
 FROM ${BASE} AS build
 WORKDIR /src
 # The dependencies have layers of their own, so a change to the sources does not fetch them again.
-COPY packaging/dependencies.sh packaging/
+COPY --from=mambaorg/micromamba:2 /bin/micromamba /usr/local/bin/
+COPY packaging/dependencies.sh packaging/install_tools packaging/conda_environment packaging/
 RUN apt-get update -qq && apt-get upgrade -qq -y \
     && bash -euc '. packaging/dependencies.sh; install_missing "${build_packages[@]}"'
 COPY web/package.json web/package-lock.json web/.npmrc web/

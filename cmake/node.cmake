@@ -3,8 +3,8 @@ find_program(NODE NAMES node nodejs)
 if(NODE)
   execute_process(COMMAND ${NODE} -p process.versions.node OUTPUT_VARIABLE node_version OUTPUT_STRIP_TRAILING_WHITESPACE)
 endif()
-if(NOT NODE OR NOT node_version VERSION_GREATER_EQUAL 18.18)
-  message(FATAL_ERROR "Building Sawt needs Node.js 18.18 or newer (on Debian: apt-get install nodejs npm)")
+if(NOT NODE OR NOT node_version VERSION_GREATER_EQUAL 26)
+  message(FATAL_ERROR "Building Sawt needs Node.js 26 or newer. See docs/install.md.")
 endif()
 
 # Installs the npm packages that bundle the pages, unless they are all there.

@@ -1,8 +1,8 @@
 # shellcheck shell=bash disable=SC2034 # ./dev and the Dockerfile read the lists
 # Finds what a build or a test needs, and installs what is missing. Source it from the top of the checkout.
 
-# These are Debian's names, except boost and browser; see package_of.
-build_packages=(g++ ccache cmake ninja-build pkg-config ca-certificates nodejs npm boost
+# These are Debian's names, except boost and browser; see package_of. Its g++, cmake and nodejs are too old; see is_tool.
+build_packages=(g++ cmake nodejs libc6-dev binutils ccache ninja-build pkg-config ca-certificates boost
     nlohmann-json3-dev libsqlite3-dev libssl-dev libsodium-dev libcli11-dev libspdlog-dev libfmt-dev
     libqrcodegencpp-dev libutf8proc-dev libxlsxwriter-dev libminizip-dev zlib1g-dev libarchive-dev liburing-dev
     libpq-dev libmimalloc-dev prometheus-cpp-dev catch2)
@@ -10,10 +10,12 @@ basic_packages=(browser tzdata fonts-noto-core fonts-noto-color-emoji) # all tha
 test_packages=("${basic_packages[@]}" chromium-headless-shell chromium fonts-wqy-microhei
     postgresql openssl openssh-client curl iproute2 poppler-utils zbar-tools libxml2-utils python3-translate)
 browser_packages=(firefox-esr webkit2gtk-driver xvfb python3-gi gir1.2-webkit2-4.1)
-lint_packages=(shellcheck clang clang-format) # and tidy_package
+lint_packages=(shellcheck clang-22 clang-tidy-22 clang-format)
 
 os_release=/etc/os-release
 system_prefixes=/usr/local:/usr
+tools_folder=$PWD/build/tools
+PATH=$tools_folder/bin:$PATH
 
 say() { printf '%s\n' "$*"; }
 title() { printf '\n== %s\n' "$*"; }
@@ -62,12 +64,10 @@ refresh_package_lists() {
 
 has_command() { command -v "$1" >/dev/null; }
 
-has_node() {
-    command -v npm >/dev/null && command -v node >/dev/null &&
-        node -e 'const [a, b] = process.versions.node.split("."); process.exit(a > 18 || (a == 18 && b >= 18) ? 0 : 1)'
-}
+# has_version MAJOR MINOR COMMAND...: whether the command prints that version or a later one.
+has_version() { [[ $("${@:3}" 2>/dev/null) =~ ([0-9]+)\.([0-9]+) ]] && ((BASH_REMATCH[1] * 100 + BASH_REMATCH[2] >= $1 * 100 + $2)); }
 
-has_cmake() { [[ $(cmake --version) =~ ([0-9]+)\.([0-9]+) ]] && ((BASH_REMATCH[1] * 100 + BASH_REMATCH[2] >= 325)); }
+has_node() { has_command npm && has_version 26 0 node --version; }
 
 # has_file PATTERN...: whether one of them matches under a prefix that CMake searches.
 has_file() {
@@ -102,9 +102,11 @@ is_present() {
     case $1 in
     nodejs) has_node ;;
     boost) has_boost ;;
-    cmake) has_cmake ;;
-    g++) has_command g++ || has_command "${CXX:-c++}" ;;
-    npm | pkg-config | openssl | curl | shellcheck | clang | clang-format | clang-tidy*) has_command "$1" ;;
+    cmake) has_version 4 4 cmake --version ;;
+    g++) [ -n "${CXX:-}" ] || has_version 16 0 c++ -dumpfullversion ;; # CMake checks a compiler that is named
+    pkg-config | openssl | curl | shellcheck | clang-*) has_command "$1" ;;
+    binutils) has_command ar ;;
+    libc6-dev) has_file include/stdio.h ;;
     ninja-build) has_command ninja ;;
     openssh-client) has_command ssh ;;
     iproute2) has_command ip ;;
@@ -143,12 +145,15 @@ is_present() {
     esac >/dev/null 2>&1
 }
 
+# Whether it comes from conda-forge when the system's own is too old.
+is_tool() { [[ $1 =~ ^(g\+\+|cmake|nodejs)$ ]]; }
+
 # missing_of PACKAGE...: one on each line. With `exact_packages` set, a library must come from Debian's package.
 missing_of() {
     local package known=''
     ! uses_apt || known=$(dpkg-query -W -f ' ${Package}=${db:Status-Status} ' "$@" 2>/dev/null) || true
     for package in "$@"; do
-        [[ $known != *" $package=installed "* || $package =~ ^(nodejs|cmake)$ ]] || continue # those two can be too old
+        [[ $known != *" $package=installed "* ]] || is_tool "$package" || continue
         if [[ -n ${exact_packages:-} && $package =~ -dev$|^catch2$ ]] || ! is_present "$package"; then say "$package"; fi
     done
 }
@@ -163,15 +168,6 @@ boost_package() {
         say "libboost-url${BASH_REMATCH[0]}-dev"
     else
         say libboost-url1.81-dev
-    fi
-}
-
-# Version 22 is several times faster than earlier ones, but not every release of Debian has it.
-tidy_package() {
-    if apt-cache show clang-tidy-22 >/dev/null 2>&1; then
-        say clang-tidy-22
-    else
-        say clang-tidy
     fi
 }
 
@@ -191,8 +187,9 @@ describe() {
         return
     fi
     case $1 in
-    nodejs | npm) say "Node.js 18.18 or newer, with npm" ;;
-    cmake) say "CMake 3.25 or newer" ;;
+    g++) say "GCC 16 or newer (or micromamba, to fetch it)" ;;
+    cmake) say "CMake 4.4 or newer (or micromamba, to fetch it)" ;;
+    nodejs) say "Node.js 26 or newer, with npm (or micromamba, to fetch it)" ;;
     boost) say "Boost 1.81 or newer, with Boost.URL" ;;
     *) say "$1 (its package name on Debian)" ;;
     esac
@@ -224,16 +221,22 @@ apt_install() {
     fi
 }
 
-# install_missing PACKAGE...: installs what apt can, and fails with the names of the rest.
+# install_missing PACKAGE...: installs what apt and micromamba can, and fails with the names of the rest.
 install_missing() {
-    local package missing installable=() unsure=()
+    local package missing installable=() unsure=() tools=()
     mapfile -t missing < <(missing_of "$@")
     for package in "${missing[@]}"; do
+        if is_tool "$package"; then
+            tools+=("$package")
+            continue
+        fi
         # Ubuntu has browsers only as snaps.
         if is_debian || { uses_apt && ! is_browser "$package"; }; then installable+=("$package"); fi
-        if ! uses_apt || is_browser "$package" || [[ $package =~ ^(nodejs|cmake)$ ]]; then unsure+=("$package"); fi
+        if ! uses_apt || is_browser "$package"; then unsure+=("$package"); fi
     done
     [ ${#installable[@]} -eq 0 ] || apt_install "${installable[@]}"
+    if [ ${#tools[@]} -gt 0 ] && has_command micromamba; then packaging/install_tools "$tools_folder"; fi
+    unsure+=("${tools[@]}")
     [ ${#unsure[@]} -gt 0 ] || return 0
     hash -r
     mapfile -t missing < <(missing_of "${unsure[@]}")

@@ -33,7 +33,7 @@ shared_packages() {
 release_notices() {
     local package
     notices_of_build build/release
-    for package in $(header_packages); do
+    for package in $(header_packages) libstdc++6; do
         printf '\n======== %s ========\n\n' "$package"
         cat "/usr/share/doc/$package/copyright"
     done

@@ -1,7 +1,7 @@
 # shellcheck shell=bash disable=SC2154 # ./dev has the lists of packages
 # The executables that need no installation: for Windows, for Linux on x86-64 and ARM64, and for macOS on Apple silicon.
 
-source_packages=(dpkg-dev xz-utils make)
+source_packages=(dpkg-dev xz-utils make libstdc++-12-dev)
 autotools_packages=(autoconf automake libtool tcl)
 windows_packages=(g++-mingw-w64-x86-64-posix libz-mingw-w64-dev lld llvm librsvg2-bin icoutils "${autotools_packages[@]}")
 static_packages=(libacl1-dev libbz2-dev liblzma-dev libzstd-dev liblz4-dev nettle-dev)

@@ -42,7 +42,7 @@ lint_scripts() {
     check "pages" env -C web $bin/html-validate '{phone,stage,desk,records,check}/**/*.html'
     check "shell" shellcheck dev tests/*.sh tests/install/*.sh tests/package/*.sh tests/screen_reader/*.sh .ci/run packaging/*.sh tests/windows/under_wine \
         tests/browser/engines/find_browser \
-        packaging/{build_dependencies,check_libraries,conda_environment,macos/cc} packaging/debian/{package,man_page,completion.bash} server/service/sawt-public
+        packaging/{build_dependencies,check_libraries,conda_environment,install_tools,macos/cc} packaging/debian/{package,man_page,completion.bash} server/service/sawt-public
     report_checks
 }
 
@@ -86,7 +86,7 @@ install_test_tools() {
     [[ " $* " != *" basic "* ]] || packages+=("${basic_packages[@]}")
     [[ " $* " != *" suites "* ]] || packages+=("${test_packages[@]}")
     [[ " $* " != *" browsers "* ]] || packages+=("${test_packages[@]}" "${browser_packages[@]}")
-    [[ " $* " != *" lint "* ]] || packages+=("${lint_packages[@]}" "$(tidy_package)")
+    [[ " $* " != *" lint "* ]] || packages+=("${lint_packages[@]}")
     install_missing "${packages[@]}"
     if uses_apt && [[ " $* " == *" suites "* ]]; then
         unpack build/balancers nginx haproxy
@@ -317,7 +317,7 @@ test_quick() {
 # test_changed [--list] [COMMIT]
 test_changed() {
     local chosen area suites files labels needs=() targets=(sawt_words) failed_checks=()
-    install_missing nodejs npm
+    install_missing nodejs
     chosen=$(node tests/changed/choose.mjs "$@")
     say "$chosen"
     [[ " $* " != *" --list "* && $chosen == Changed* ]] || return 0

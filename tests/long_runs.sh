@@ -26,8 +26,7 @@ fuzz() {
     [ "$only" != sockets ] || only=requests
     [[ $seconds =~ ^[0-9]+$ ]] || fail "for how long? ./dev fuzz 600"
     [[ $only =~ ^(count|formats|jpeg|requests|channel|files|rooms)?$ ]] || fail "there is no target $only: count, formats, jpeg, requests, channel, files or rooms"
-    install_missing "${build_packages[@]}" clang
-    ! uses_apt || install_missing "libclang-rt-$(clang -dumpversion | cut -d . -f 1)-dev" # the fuzzer of that clang
+    install_missing "${build_packages[@]}" clang-22 libclang-rt-22-dev
     cmake --preset fuzz
     cmake --build build/fuzz --target count_fuzz formats_fuzz jpeg_fuzz request_fuzz channel_fuzz file_fuzz room_fuzz
     if [ "${only:-count}" = count ]; then

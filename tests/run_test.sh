@@ -34,8 +34,8 @@ done
 
 top=$(dirname "${BASH_SOURCE[0]}")/..
 
-# shellcheck source=tests/node_options.sh
-. "$top/tests/node_options.sh"
+# No test needs these certificates, and loading them slows the start of every Node.js process.
+unset NODE_EXTRA_CA_CERTS
 
 has_tool() {
     case $1 in

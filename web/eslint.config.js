@@ -42,14 +42,6 @@ const browserRules = {
   ],
 };
 
-/** ESLint 9 does not count `<Name />` as a use of `Name`. @type {import('eslint').Rule.RuleModule} */
-const jsxUsesVariables = {
-  create: (context) => ({
-    'JSXOpeningElement JSXIdentifier': (/** @type {any} */ node) =>
-      /^[A-Z]/.test(node.name) && context.sourceCode.markVariableAsUsed(node.name, node),
-  }),
-};
-
 export default [
   { ignores: ['web/node_modules/**', 'build/**'] },
   js.configs.recommended,
@@ -74,8 +66,8 @@ export default [
   {
     files: ['web/**/*.jsx', 'web/stage/**/*.js'],
     languageOptions: { parserOptions: { ecmaFeatures: { jsx: true } } },
-    plugins: { hooks, jsx: { rules: { 'uses-variables': jsxUsesVariables } } },
-    rules: { 'hooks/rules-of-hooks': 'error', 'hooks/exhaustive-deps': 'error', 'jsx/uses-variables': 'error' },
+    plugins: { hooks },
+    rules: { 'hooks/rules-of-hooks': 'error', 'hooks/exhaustive-deps': 'error' },
   },
   {
     files: ['web/*.{js,mjs}', 'web/{build,test,words}/**/*.{js,mjs}', '{packaging,tests}/**/*.{js,mjs}'],

@@ -1,6 +1,6 @@
 # The log: the order of events, and that they are on disk.
 sawt_layer(log)
-target_link_libraries(sawt_log PUBLIC sawt::sawt sawt_platform PRIVATE SQLite::SQLite3 PkgConfig::SODIUM)
+target_link_libraries(sawt_log PUBLIC sawt::sawt sawt_platform PRIVATE SQLite3::SQLite3 PkgConfig::SODIUM)
 if(SAWT_POSTGRES)
   pkg_check_modules(LIBPQ REQUIRED IMPORTED_TARGET libpq)
   target_compile_definitions(sawt_log PRIVATE SAWT_POSTGRES)

@@ -34,7 +34,7 @@ set_target_properties(sawt_record PROPERTIES
   OUTPUT_NAME sawt
 )
 
-target_compile_features(sawt_record PUBLIC cxx_std_20)
+target_compile_features(sawt_record PUBLIC cxx_std_23)
 target_link_libraries(sawt_record
   PUBLIC Boost::headers nlohmann_json::nlohmann_json
   PRIVATE OpenSSL::Crypto PkgConfig::SODIUM PkgConfig::UTF8PROC $<BUILD_INTERFACE:sawt_options>

@@ -1,7 +1,6 @@
 // `sawt verify` and the verification page open the ZIP export, and call no file altered that is merely not a log.
 
 import assert from 'node:assert/strict';
-import { File } from 'node:buffer';
 import { spawnSync } from 'node:child_process';
 import { readFileSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -15,7 +14,6 @@ import { agendaOf, poll } from '../support/agenda.mjs';
 import { need } from '../support/packages.mjs';
 import { program, scratchFolder } from '../support/program.mjs';
 
-globalThis.File ??= File; // Node.js 18
 const { zipSync } = need('fflate');
 const folder = scratchFolder().path;
 

@@ -11,7 +11,7 @@ import { agendaOf, exampleAgendas, filesIn, read } from './manual.mjs';
 
 const Ajv = need('ajv');
 const schema = JSON.parse(read('docs/agenda.schema.json'));
-const validate = new Ajv({ strictKeywords: true }).compile(schema);
+const validate = new Ajv({ strictTypes: false }).compile(schema);
 
 const assertValid = (agenda, name) => assert.ok(validate(agenda), `${name}: ${JSON.stringify(validate.errors)}`);
 

@@ -52,7 +52,7 @@ async function vote(workshop, ready, life, deed) {
   }
   let refused = null; // since when nothing is saved
   let answer = await workshop.act({ do: 'open' });
-  if (answer.type === 'refused') [answer] = await again(answer); // the desk presses once more
+  if (answer.type === 'refused') await again(answer); // the desk presses once more
   for (let i = 0; i < ballots; i++) {
     const hits = shim.hits;
     answer = await workshop.cast();
@@ -61,7 +61,7 @@ async function vote(workshop, ready, life, deed) {
       must(answer.type === 'refused', 'a ballot was acknowledged whose sync had failed');
     if (answer.type === 'receipt')
       must(!refused, 'after a failed sync or write a ballot was acknowledged without a restart');
-    else [answer, refused] = await again(answer);
+    else [, refused] = await again(answer);
   }
   await workshop.auditServed(ready);
   if (refused) {

@@ -71,8 +71,7 @@ const std::vector<json>& sample_votes() {
             votes.push_back(json::parse(file).at("items").at(0));
         }
         // It comes last and shares a draw, so that the stored inputs keep their meaning.
-        std::stable_partition(  // Clang 14 cannot compile the form in std::ranges
-            votes.begin(), votes.end(), [](const json& one) { return one.at("method") != "number"; });
+        std::ranges::stable_partition(votes, [](const json& one) { return one.at("method") != "number"; });
         return votes;
     }();
     return all;

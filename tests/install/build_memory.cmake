@@ -1,5 +1,5 @@
 # Checks cmake/jobs.cmake against sample /proc and /sys files: cmake -D root=SCRATCH -P build_memory.cmake
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 include(${CMAKE_CURRENT_LIST_DIR}/../../cmake/jobs.cmake)
 
 function(expect megabytes situation)

@@ -1,5 +1,5 @@
 # Run with cmake -P by the test `install`.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 
 set(flags "")
 if(sanitize)

@@ -36,7 +36,7 @@ function install(system, packages, files = {}, env = {}) {
     const script = `set -euo pipefail
       ln -s $(type -P bash env awk grep sort mkdir tail chmod) bin
       . "$0"
-      PATH=$PWD/bin os_release=./os-release system_prefixes=usr
+      PATH=$tools_folder/bin:$PWD/bin os_release=./os-release system_prefixes=usr
       install_missing ${packages}`;
     const { status, stderr } = spawnSync('bash', ['-c', script, join(top, 'packaging/dependencies.sh')], {
       cwd: root,
@@ -97,19 +97,33 @@ test('libraries under another prefix are accepted, except for release files', ()
 });
 
 test('another system is told exactly what it lacks, even if it has apt', () => {
-  const files = { 'bin/cmake': 'echo cmake version 3.22.1', 'usr/include/zlib.h': '' };
+  const files = { 'bin/cmake': 'echo cmake version 4.3.9', 'usr/include/zlib.h': '' };
   assert.deepEqual(install(FEDORA, 'cmake ccache zlib1g-dev libfmt-dev', files), {
     status: 1,
     installed: '',
-    named: ['CMake 3.25 or newer', 'libfmt-dev (its package name on Debian)'],
+    named: ['CMake 4.4 or newer (or micromamba, to fetch it)', 'libfmt-dev (its package name on Debian)'],
   });
 });
 
-test('a failure of apt, or a Node.js that is still too old, stops the run', () => {
+test('a failure of apt stops the run', () => {
   assert.equal(install(DEBIAN, 'curl', { 'bin/apt-get': 'case "$*" in *install*) exit 100 ;; esac' }).status, 1);
-  assert.deepEqual(install(UBUNTU, 'nodejs npm', { 'bin/node': 'exit 1', 'bin/npm': '' }).named, [
-    'Node.js 18.18 or newer, with npm',
-  ]);
+});
+
+test('tools that are too old are fetched with micromamba, and named without it', () => {
+  const old = { 'bin/c++': 'echo 15.2.0', 'bin/node': 'echo v24.1.0', 'bin/npm': '' },
+    fetch = `mkdir -p "$1/bin"; cd "$1/bin"; echo 'echo 16.2.0' >c++; echo 'echo v26.0.0' >node; chmod +x c++ node`;
+  assert.deepEqual(install(DEBIAN, 'g++ nodejs', old), {
+    status: 1,
+    installed: '',
+    named: [
+      'GCC 16 or newer (or micromamba, to fetch it)',
+      'Node.js 26 or newer, with npm (or micromamba, to fetch it)',
+    ],
+  });
+  assert.deepEqual(
+    install(DEBIAN, 'g++ nodejs', { ...old, 'bin/micromamba': '', 'packaging/install_tools': fetch }),
+    passed(),
+  );
 });
 
 test('the test run waits for npm, and stops if npm fails', () => {

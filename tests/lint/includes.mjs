@@ -6,7 +6,7 @@
 // Most of the time would go into the same few headers, so they are precompiled. A file gets one of ours only if it includes that
 // header anyway. Every file gets the libraries' headers, so a missing include of those is found only by the preset `debug`.
 
-import { execFile, execFileSync, spawnSync } from 'node:child_process';
+import { execFile, execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { cpus } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -35,7 +35,7 @@ if (!build) {
 }
 const top = fileURLToPath(new URL('../..', import.meta.url));
 const scratch = resolve(build, 'includes');
-const compiler = ['clang++-22', 'clang++-14'].find((name) => spawnSync(name, ['--version']).status === 0) ?? 'clang++';
+const compiler = 'clang++-22';
 
 /** Other systems' files need other headers. */
 function filesToCheck() {
@@ -86,7 +86,7 @@ function withoutFirstIncludes(files) {
   return files.filter((file) => !covered.includes(file));
 }
 
-const flags = ['-std=c++20', '-w', ...buildFlags()];
+const flags = ['-std=c++23', '-w', ...buildFlags()];
 
 /** @param {string[]} words */
 async function compile(words) {

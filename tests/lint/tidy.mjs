@@ -4,9 +4,8 @@
 //
 // clang-tidy spends nearly all its time in library headers, so files are joined: one run for the server, and one for
 // each unity batch of tests. A header or source that the build does not compile borrows the flags of the nearest source.
-// Version 22 is used if it is installed: it parses those headers without searching them, which is several times faster.
 
-import { execFile, execFileSync, spawnSync } from 'node:child_process';
+import { execFile, execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { cpus } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
@@ -16,8 +15,7 @@ import { fileURLToPath } from 'node:url';
 
 const top = resolve(fileURLToPath(new URL('../..', import.meta.url)));
 const read = (/** @type {string} */ path) => readFileSync(path, 'utf8');
-const skipsLibraries = spawnSync('clang-tidy-22', ['--version']).status === 0;
-const program = skipsLibraries ? 'clang-tidy-22' : 'clang-tidy';
+const program = 'clang-tidy-22';
 
 /** @returns {string[]} absolute paths */
 function filesToCheck() {
@@ -108,7 +106,7 @@ function hasUnusedDeclaration(file) {
 }
 
 /**
- * Removes the findings about a member declared as `T name{};`, which clang-tidy 14 does not have. Without those braces,
+ * Removes the findings about a member declared as `T name{};`. Without those braces,
  * GCC's -Wmissing-field-initializers rejects every aggregate initialiser that leaves the member out.
  * @param {string} output
  */
@@ -166,7 +164,7 @@ const files = named.length > 0 ? named : filesToCheck();
 const headers = files.filter((file) => file.endsWith('.hpp'));
 const headerFilter = `^(${['none', ...headers.map(escaped)].join('|')})$`;
 const passes = [[`--header-filter=${headerFilter}`]];
-if (skipsLibraries && files.some(hasUnusedDeclaration))
+if (files.some(hasUnusedDeclaration))
   passes.push([...passes[0], '--system-headers', '--checks=-*,bugprone-forward-declaration-namespace']);
 const queue = joinServer(assign(batchesOf(build), files));
 const scratch = join(build, 'tidy');

@@ -21,7 +21,7 @@ const { $defs } = JSON.parse(read('docs/plan-register.schema.json'), (_, node) =
 export function validatorOf(name) {
   let validate;
   return (value) => {
-    validate ??= new (need('ajv'))({ extendRefs: true }).compile({ $defs, $ref: `#/$defs/${name}` });
+    validate ??= new (need('ajv'))({ strictTypes: false }).compile({ $defs, $ref: `#/$defs/${name}` });
     assert.ok(validate(value), JSON.stringify(validate.errors));
     return value;
   };

@@ -29,11 +29,11 @@ function rewriteLinks(tokens, names, images) {
   let is_dropped = false;
   for (const token of tokens) {
     if (token.type === 'image') {
-      images.add(token.attrGet('src') ?? '');
+      images.add(String(token.attrGet('src')));
       token.attrSet('src', `/help/${token.attrGet('src')}`);
     }
     if (token.type === 'link_open') {
-      const [, target, fragment] = /^([^#]*)(.*)$/.exec(token.attrGet('href') ?? '') ?? [],
+      const [, target, fragment] = /^([^#]*)(.*)$/.exec(String(token.attrGet('href'))) ?? [],
         name = target.replace(/\.md$/, '');
       is_dropped = !/^(https?:|$)/.test(target) && !names.includes(name);
       if (names.includes(name)) token.attrSet('href', `/help/${name}${fragment}`);

@@ -1,7 +1,7 @@
 // The log's Merkle tree (RFC 6962, section 2.1), what it can prove (RFC 9162, section 2.1) and the short code of a hash.
 // SHA-256 is brought along because browsers offer theirs only over https, and a hall's laptop is reached by plain http.
 
-import { sha256 } from '@noble/hashes/sha2';
+import { sha256 } from '@noble/hashes/sha2.js';
 import { joinedBytes, sameBytes } from './bytes.js';
 
 export { sha256 };

@@ -2,8 +2,8 @@
 // (C2SP tlog-checkpoint). What is not exactly as the specification says is refused with the reason, since a text that may be
 // read in two ways proves nothing. Pure.
 
-import { ed25519 } from '@noble/curves/ed25519';
-import { sha512 } from '@noble/hashes/sha2';
+import { ed25519 } from '@noble/curves/ed25519.js';
+import { sha512 } from '@noble/hashes/sha2.js';
 import { fromBase64, joinedBytes, sameBytes } from './bytes.js';
 import { sha256 } from './merkle.js';
 
@@ -35,8 +35,8 @@ export function verifyEd25519(key, message, signature) {
     s = numberOf(signature.subarray(32));
   if (s >= Point.Fn.ORDER) return false;
   try {
-    const signer = Point.fromHex(key, false);
-    if (signer.isSmallOrder() || Point.fromHex(commitment, false).isSmallOrder()) return false;
+    const signer = Point.fromBytes(key, false);
+    if (signer.isSmallOrder() || Point.fromBytes(commitment, false).isSmallOrder()) return false;
     const challenge = numberOf(sha512(joinedBytes([commitment, key, message]))) % Point.Fn.ORDER;
     return sameBytes(Point.BASE.multiplyUnsafe(s).subtract(signer.multiplyUnsafe(challenge)).toBytes(), commitment);
   } catch {

@@ -311,7 +311,8 @@ private:
             for (plan_indicator one : details.indicators) {
                 plan_indicator* now =
                     current.contains(subject) ? with_id(current[subject]->indicators, one.id) : nullptr;
-                const register_row& row = row_at(all_, {.subject = subject, .indicator = one.id});
+                const field_address address{.subject = subject, .indicator = one.id};
+                const register_row& row = row_at(all_, address);
                 const bool keeps_readings = at.readings_since(row) <= approved.entry;
                 // A direction that was stated after the approval applies to the approved target too.
                 if (one.bound == target_bound::unknown)

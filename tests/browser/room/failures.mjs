@@ -32,11 +32,7 @@ export function watchPages(t, context) {
   return context;
 }
 
-/**
- * Before Node.js 20.12 a hook cannot tell whether its test passed. Then every test's pages are saved, and deleted if the whole
- * file passes.
- * @param {TestContext} t @param {TestContext} [owner] the test that opened the pages, if `t` is its subtest
- */
+/** @param {TestContext} t @param {TestContext} [owner] the test that opened the pages, if `t` is its subtest */
 export async function savePagesIfFailed(t, owner = t) {
   if (t.passed || !t.name) return;
   for (const page of pages.get(owner) ?? []) {

@@ -1,4 +1,4 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(count_an_election LANGUAGES CXX)
 
 find_package(sawt 0.2 REQUIRED)

@@ -1,6 +1,5 @@
 // The screens and documents of a meeting in one language, before anything is masked.
 
-import { parseHTML } from '../../../web/node_modules/linkedom/esm/index.js'; // Node.js 18 cannot require it
 import { readCsv } from '../../browser/room/recount.mjs';
 import { slidesText, wordText } from '../../documents/office_text.mjs';
 import { download } from '../../documents/outputs.mjs';
@@ -9,6 +8,7 @@ import { renderConsole, renderPhone, renderProjector } from '../../support/scree
 import { until } from '../../support/until.mjs';
 import { TESTER } from './meeting.mjs';
 
+const { parseHTML } = need('linkedom');
 const { default: readSheets } = need('read-excel-file/node');
 
 /** Direction marks are left out, and all kinds of space are equal. @param {string} text */

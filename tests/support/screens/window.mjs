@@ -1,7 +1,8 @@
 // The part of a browser that the pages need and linkedom lacks. Every box is as large as the screen, and text has a fixed width.
 
-// Its CommonJS build requires an ES module, which fails before Node.js 20.19.
-import * as linkedom from '../../../web/node_modules/linkedom/esm/index.js';
+import { need } from '../packages.mjs';
+
+const linkedom = need('linkedom');
 
 /** Of a character, in units of the font's size. */
 const CHARACTER_WIDTH = 0.5;

@@ -1,7 +1,7 @@
 // One import of a PDF, from the chosen file to the slides on the agenda. It holds the state that the import dialog shows.
 // Nothing is added until every image is stored.
 
-import { sha256 } from '@noble/hashes/sha2';
+import { sha256 } from '@noble/hashes/sha2.js';
 
 import { toHex } from '../../shared/bytes.js';
 import { itemsInOrder } from '../../shared/store.js';

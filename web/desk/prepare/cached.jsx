@@ -1,8 +1,10 @@
 import { Component } from 'preact';
 
+/** @typedef {{by: unknown[], children: () => Children}} Props */
+
 /**
  * Renders its children again only when one of `by` has changed, so that a keystroke renders little more than its own field.
- * @extends {Component<{by: unknown[], children: () => Children}>}
+ * @extends {Component<Props>}
  */
 export class Cached extends Component {
   /** @param {{by: unknown[]}} next */

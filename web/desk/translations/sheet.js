@@ -1,7 +1,7 @@
 // The translator's spreadsheet as rows of text, and what has changed in it when it returns. Each row's ID has a
 // fingerprint of every language as it left, so the workshop may change meanwhile. Pure.
 
-import { sha256 } from '@noble/hashes/sha2';
+import { sha256 } from '@noble/hashes/sha2.js';
 
 import { toHex } from '../../shared/bytes.js';
 import { languageName } from '../../shared/language_choice.js';

@@ -123,7 +123,6 @@ function renderWithHang(signal, onHang) {
 }
 
 test('a page that takes 30 seconds stops the renderer and is named', async (t) => {
-  // The mock timers of Node.js 18 never fire this one.
   let last;
   t.mock.method(globalThis, 'setTimeout', (fire, delay_ms) => void (last = { fire, delay_ms }));
   const { seen, done } = renderWithHang(new AbortController().signal, () => last.fire());

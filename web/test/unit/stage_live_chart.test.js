@@ -7,10 +7,9 @@ import { fileURLToPath } from 'node:url';
 import { compileFunction } from 'node:vm';
 
 import { build } from 'esbuild';
+import { parseHTML } from 'linkedom';
 
 import { pageWords } from '../../build/words.mjs';
-// Its CommonJS build requires an ES module, which fails before Node.js 20.19.
-import { parseHTML } from '../../node_modules/linkedom/esm/index.js';
 import { createI18n } from '../../shared/i18n.js';
 import { liveScaleEnd } from '../../stage/charts/live_scale.js';
 import { tell } from '../../stage/pictures/told.js';
