@@ -108,8 +108,8 @@ if(NOT SAWT_SANITIZE MATCHES thread)
 endif()
 
 # Preloaded into the programs that tests start; see support/program.mjs.
-add_library(test_preload MODULE support/clock_shift.c support/key_cache.c)
-target_link_libraries(test_preload PRIVATE OpenSSL::Crypto ${CMAKE_DL_LIBS})
+add_library(test_preload MODULE support/clock_shift.c)
+target_link_libraries(test_preload PRIVATE ${CMAKE_DL_LIBS})
 set_target_properties(test_preload PROPERTIES C_STANDARD 11 UNITY_BUILD OFF COMPILE_OPTIONS "-Wall;-Wextra" LINK_OPTIONS "")
 
 add_custom_target(basic_programs)

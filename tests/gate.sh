@@ -144,7 +144,7 @@ summary() {
 
 # --- tiers --------------------------------------------------------------------------------------------------------
 
-# Gives the tests' servers a fixed date and stored RSA keys. A full run does without.
+# Gives the tests' servers a fixed date. A full run does without.
 use_preload() { export SAWT_PRELOAD=$PWD/build/$test_preset/tests/libtest_preload.so; }
 
 # tests_phase PRESET [CTEST ARG ...]

@@ -14,7 +14,7 @@ export const program = process.env.SAWT_PROGRAM ?? join(top, 'build/release/sawt
 /** On Windows, Node.js has no signal that a program can handle. */
 export const stopSignal = process.platform === 'win32' ? 'SIGKILL' : 'SIGTERM';
 
-/** Adds the library in SAWT_PRELOAD, built from clock_shift.c and key_cache.c. @param {NodeJS.ProcessEnv} env */
+/** Adds the library in SAWT_PRELOAD, built from clock_shift.c. @param {NodeJS.ProcessEnv} env */
 function withPreload(env) {
   const library = process.env.SAWT_PRELOAD;
   if (!library) return env;

@@ -9,14 +9,6 @@ import { request } from './http.mjs';
 import { lanName } from './packages.mjs';
 import { failRun, hasSanitizerReport, ProgramProcess, scratchFolder, stopSignal } from './program.mjs';
 
-let starts = 0;
-
-/** Names a file for key_cache.c. Each start takes the next of 32 keys, so a restart has another. */
-function withKeyCache(env = {}) {
-  const library = process.env.SAWT_PRELOAD;
-  return library ? { ...env, SAWT_KEY_FILE: `${library}.${starts++ % 32}.pem` } : env;
-}
-
 /** One run of `sawt serve`. The caller judges how it ends. */
 export class ServerProcess extends ProgramProcess {
   /**
@@ -26,7 +18,7 @@ export class ServerProcess extends ProgramProcess {
    */
   constructor(args, { listen = '127.0.0.1:0', threads = 2, env, build } = {}) {
     const thread_args = threads === null || args.includes('--threads') ? [] : ['--threads', String(threads)];
-    super(['serve', '--listen', listen, ...thread_args, ...args], { env: withKeyCache(env), build });
+    super(['serve', '--listen', listen, ...thread_args, ...args], { env, build });
     /** The parsed ready line, or null if the process ended without one. */
     this.ready = new Promise((resolve) => {
       const findReadyLine = () => {
