@@ -17,6 +17,7 @@
 #include <string.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
+#include <sys/syscall.h>
 #include <sys/time.h>
 #include <time.h>
 #include <unistd.h>
@@ -34,12 +35,14 @@ struct control {
     char what[200];       /* the last that was hit */
 };
 
+static __typeof__(&clock_gettime) real_clock_gettime;
 static struct control* control;
 static const char* folder;
 static size_t folder_length;
 static _Atomic char ours[1 << 16]; /* by descriptor: 1 below the folder */
 
 __attribute__((constructor)) static void begin(void) {
+    *(void**)&real_clock_gettime = dlsym(RTLD_NEXT, "clock_gettime");
     const char* name = getenv("FAULT_CONTROL");
     folder = getenv("FAULT_FOLDER");
     if (!name || !folder) return;
@@ -171,8 +174,9 @@ ssize_t pread64(int file, void* into, size_t count, off64_t at) {
 
 /* The time of day jumps; what only ever grows (CLOCK_MONOTONIC, CLOCK_BOOTTIME) does not. */
 int clock_gettime(clockid_t which, struct timespec* into) {
-    REAL(clock_gettime);
-    const int result = real(which, into);
+    /* The address sanitizer's allocator reads the clock before the constructor has run, and must not reach dlsym from there. */
+    if (!real_clock_gettime) return (int)syscall(SYS_clock_gettime, which, into);
+    const int result = real_clock_gettime(which, into);
     if (result == 0 && control && (which == CLOCK_REALTIME || which == CLOCK_REALTIME_COARSE)) into->tv_sec += control->clock_ms / 1000;
     return result;
 }

@@ -10,8 +10,7 @@ function contentOf(cell, is_rtl) {
   if ('date' in cell)
     return { value: new Date(cell.date), type: Date, format: cell.date.length > 7 ? 'yyyy-mm-dd' : 'yyyy-mm' };
   return {
-    // Spreadsheets read _x000D_ as the character with that number.
-    value: cell.text.replace(/_(?=x[\da-f]{4}_)/giu, '_x005F_'),
+    value: cell.text,
     type: String,
     format: '@',
     wrap: true,

@@ -9,7 +9,8 @@ const UNSEEN = /[\u061C\u200E\u200F\u202A-\u202E\u2066-\u2069\uFEFF]|[^\P{Cc}\s\
 const SPACE_BEFORE_VOWEL = / (?=[\u064B-\u0652](?!\p{L}))/gu;
 /** Inside a word or an emoji, these decide how it is drawn. */
 const JOINERS = /[\u00AD\u200B-\u200D\u2060]+/gu;
-const WORD_END = /[\p{L}\p{M}\p{Extended_Pictographic}\p{Emoji_Modifier}]$/u,
+/** Without the `+`, V8 14.6 misses a character of two code units. */
+const WORD_END = /[\p{L}\p{M}\p{Extended_Pictographic}\p{Emoji_Modifier}]+$/u,
   WORD_START = /^[\p{L}\p{M}\p{Extended_Pictographic}]/u;
 /** The shaped letters of Arabic, and Latin ligatures. */
 const GLYPHS = /[\uFB00-\uFB06\uFB50-\uFDEF\uFE70-\uFEFC]+/gu;
