@@ -24,7 +24,7 @@ std::optional<std::string> online_option_problem(const serve_options& with) {
 }
 
 online_port::online_port(const serve_options& with, std::vector<boost::asio::io_context*> cores, net::site& site,
-    std::size_t connections_max, std::filesystem::path program_file)
+    const net::http_limits& main_limits, std::filesystem::path program_file)
     : with_(with),
       cores_(std::move(cores)),
       site_(site),
@@ -41,7 +41,9 @@ online_port::online_port(const serve_options& with, std::vector<boost::asio::io_
                       return host != nullptr && host->is_live_meeting();
                   });
               }}) {
-    limits_.connections_max = std::min<std::size_t>(connections_max / 10, 2000);
+    limits_ = main_limits;
+    limits_.trusted_proxies.clear();
+    limits_.connections_max = std::min<std::size_t>(main_limits.connections_max / 10, 2000);
     limits_.socket_silence_s = 12;  // a tunnel keeps its connections open when the internet goes silent
     limits_.tunnel_origin = [this] { return access_.address(); };
 }

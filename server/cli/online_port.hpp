@@ -15,10 +15,10 @@ std::optional<std::string> online_option_problem(const serve_options& with);
 // Like the main HTTP server, it must outlive the rooms.
 class online_port {
 public:
-    // `connections_max` is the main server's. Remote participants get a tenth as many, and at most 2,000.
+    // Remote participants get a tenth as many connections as the main server, and at most 2,000.
     // Only the desktop app has a `program_file`.
     online_port(const serve_options& with, std::vector<boost::asio::io_context*> cores, net::site& site,
-        std::size_t connections_max, std::filesystem::path program_file);
+        const net::http_limits& main_limits, std::filesystem::path program_file);
 
     online::access& access() { return access_; }
 

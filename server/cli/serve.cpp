@@ -171,7 +171,7 @@ int serve(const serve_options& with, const desktop_hooks* desktop) {
 
     hall::porch site(cores);
     net::http_server server(cores, site, limits, net::read_origin(with.public_url).value_or(""));
-    online_port online(with, cores, site, limits.connections_max, app == nullptr ? "" : app->tunnel_file);
+    online_port online(with, cores, site, limits, app == nullptr ? "" : app->tunnel_file);
     const net::tls_files tls{with.tls_certificate, with.tls_key};
     auto listening = server.listen(with.listen, with.tls_certificate.empty() ? nullptr : &tls);
     if (desktop != nullptr)
