@@ -35,6 +35,9 @@ set_target_properties(sawt_record PROPERTIES
 )
 
 target_compile_features(sawt_record PUBLIC cxx_std_23)
+# With GNU extensions, which CMake turns on by default, Boost 1.81 repeats a definition of GCC's own library.
+target_compile_definitions(sawt_record INTERFACE
+  "$<$<NOT:$<STREQUAL:$<TARGET_PROPERTY:CXX_EXTENSIONS>,OFF>>:BOOST_CSTDFLOAT_NO_LIBQUADMATH_SUPPORT>")
 target_link_libraries(sawt_record
   PUBLIC Boost::headers nlohmann_json::nlohmann_json
   PRIVATE OpenSSL::Crypto PkgConfig::SODIUM PkgConfig::UTF8PROC $<BUILD_INTERFACE:sawt_options>
