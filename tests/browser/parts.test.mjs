@@ -106,7 +106,7 @@ inEachEngine('the controls of a kind', (place) => {
     const byWire = await facilitator(t, running);
     const witness = await Witness.open(running.port);
     atEnd(t, () => witness.close());
-    witness.loses = (path) => path.startsWith('/m/');
+    witness.loses = (path) => path.startsWith('/m/') && !path.startsWith('/m/encryption-');
     const phone = await Phone.open(await place.context(t), running, { port: witness.port, group: 'tanneries' });
     await byWire.act('open', { item: 'score' });
     await phone.seesVote('تصويت: score');

@@ -102,18 +102,17 @@ async function holdVotes(t) {
 
 /** Runs in the page: from now on, headlines that come over its socket name B in place of A. */
 function alterSocket() {
-  const { get } = Object.getOwnPropertyDescriptor(MessageEvent.prototype, 'data');
-  Object.defineProperty(MessageEvent.prototype, 'data', {
-    get() {
-      const data = get.call(this);
-      return typeof data === 'string' ? data.replaceAll('{"options":["a"]}', '{"options":["b"]}') : data;
-    },
-  });
+  const { parse } = JSON;
+  JSON.parse = (text, ...more) =>
+    parse(
+      /^\{"type":"(change|tally)"/.test(text) ? text.replaceAll('{"options":["a"]}', '{"options":["b"]}') : text,
+      ...more,
+    );
 }
 
 /** Runs before the page: every member of the socket's welcome that verification exempts gets another value. */
 function alterExemptMembers(exempt) {
-  const { get } = Object.getOwnPropertyDescriptor(MessageEvent.prototype, 'data');
+  const { decode } = TextDecoder.prototype;
   // These decide whether the page stores a tally at all, and verification compares what it has stored.
   const envelope = ['type', 'item', 'whole', 'since'];
   const other = (value) =>
@@ -121,21 +120,19 @@ function alterExemptMembers(exempt) {
     'changed';
   const alter = (members, names) =>
     names.filter((name) => !envelope.includes(name)).forEach((name) => (members[name] = other(members[name])));
-  Object.defineProperty(MessageEvent.prototype, 'data', {
-    get() {
-      const data = get.call(this),
-        message = typeof data === 'string' && data.startsWith('{') ? JSON.parse(data) : {};
-      if (message.type !== 'welcome') return data;
-      for (const vote of message.workshop.items) {
-        alter(vote, exempt.vote);
-        vote.options.forEach((option) => alter(option, exempt.option));
-        vote.rounds.forEach((record) => alter(record, exempt.record));
-      }
-      message.tallies.forEach((tally) => alter(tally, exempt.tally));
-      window.altered = message.tallies.length;
-      return JSON.stringify(message);
-    },
-  });
+  TextDecoder.prototype.decode = function (...input) {
+    const data = decode.apply(this, input),
+      message = data.startsWith('{') ? JSON.parse(data) : {};
+    if (message.type !== 'welcome') return data;
+    for (const vote of message.workshop.items) {
+      alter(vote, exempt.vote);
+      vote.options.forEach((option) => alter(option, exempt.option));
+      vote.rounds.forEach((record) => alter(record, exempt.record));
+    }
+    message.tallies.forEach((tally) => alter(tally, exempt.tally));
+    window.altered = message.tallies.length;
+    return JSON.stringify(message);
+  };
 }
 
 async function readsTheSameWithExemptMembersChanged(records) {

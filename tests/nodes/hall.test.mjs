@@ -181,7 +181,7 @@ describe('three nodes', () => {
     const { code } = nodes[0].workshop;
     let offer = JSON.parse((await get(nodes.at(-1).ready, '/api/number')).text);
     for (const { ready } of nodes) {
-      const phone = await connect({ ...ready, code }, {}, { encrypts: true });
+      const phone = await connect({ ...ready, code }, { group: 'makers' }, { encrypts: true });
       t.after(phone.close);
       const { entry } = await phone.cast('one', { choice: 'b' }),
         answer = await fetchEncrypted(

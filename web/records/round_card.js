@@ -114,7 +114,9 @@ export function createRoundCard(i18n, files, chart) {
             [
               'abstained',
               i18n.t('abstained_term'),
-              sealed || !result || (tally?.needs && cast > 0) ? '–' : i18n.number(abstentionsIn(result.turnout)),
+              sealed || !result || (state_of === 'open' && tally?.needs && cast > 0)
+                ? '–'
+                : i18n.number(abstentionsIn(result.turnout)),
             ],
             [
               'check',
