@@ -120,11 +120,12 @@ inEachEngine(
         await stage.showsTurnout(at + 2, 4);
         await stage.showsCounts({ o1: at, o2: 0 });
       }
-      for (const person of screens) await reads(person, 'To keep votes anonymous, 2 are added at the close.');
+      for (const person of screens) await reads(person, 'the chart shows 2 of 4 votes until voting closes.');
+      await stage.seesTextIn('[data-held-back="all-voted"]', 'Not final');
       await desk.closes();
       await stage.showsCounts({ o1: 4, o2: 0 });
       for (const person of screens)
-        await person.sees('the line is gone', () => !document.body.innerText.includes('To keep votes anonymous'));
+        await person.sees('the line is gone', () => !document.body.innerText.includes('keep votes anonymous'));
     });
 
     test('a number without a unit has one error message, and Enter submits it', async (t) => {

@@ -73,22 +73,27 @@ test('a frozen chart says what it lacks', async (t) => {
     assert.doesNotMatch(visibleText(phone), /My vote|Receipt/);
   });
   await day.act('thaw');
-  await day.shows(({ projector, phone }) => says([projector, phone], /2 are added at the close/));
+  await day.shows(({ projector, phone }) => says([projector, phone], /the chart shows 2 of 4 votes until/));
 });
 
 test('a live chart says that it holds two ballots back, and marks my vote only at the close', async (t) => {
   const day = await openVote(t, { decides: true, results: 'live' });
   await day.phoneVotes('a');
-  await day.shows((screens) => says(Object.values(screens), /the chart starts at 3 votes/));
+  await day.shows((screens) => {
+    says(Object.values(screens), /the chart starts at 3 votes/);
+    assert.match(screens.projector.querySelector('.invitation').textContent, /^To keep votes/);
+    assert.ok(screens.phone.querySelector('.figure').hidden, 'no zeros under the receipt');
+  });
   for (const voter of [0, 1, 2, 3]) await day.cast(voter, 'vote', { choice: 'a' });
   await day.shows((screens) => {
-    says(Object.values(screens), /2 are added at the close/);
+    says(Object.values(screens), /Not final: .* the chart shows 3 of 5 votes until voting closes/);
+    says([screens.phone], /Your vote or change counts/);
     says([screens.projector], /Voted: 5 of 10/);
     assert.equal(screens.phone.querySelector('.figure [data-mine]'), null);
   });
   await day.act('close', { item: 'vote' });
   await day.shows((screens) => {
-    for (const body of Object.values(screens)) assert.doesNotMatch(visibleText(body), /To keep votes anonymous/);
+    for (const body of Object.values(screens)) assert.doesNotMatch(visibleText(body), /keep votes anonymous/);
     assert.ok(screens.phone.querySelector('.figure [data-mine]'), 'my vote is marked');
   });
 });

@@ -61,6 +61,9 @@ export function pendingText(i18n, state, item, tally) {
   return is_pending ? i18n.t('results_at_close') : '';
 }
 
+/** Whether a live chart has no ballots yet, because it holds the first ones back. @param {MaybeTally} tally */
+export const holdsEveryBallot = (tally) => tally?.result?.turnout.ballots === 0 && (tally.needs ?? 0) > 0;
+
 /**
  * Why the live chart of an anonymous vote has fewer ballots than its turnout.
  * @param {I18n} i18n @param {Item} item @param {MaybeTally} tally
@@ -70,8 +73,8 @@ export function heldBackText(i18n, item, tally) {
   if (!tally?.result || !isOpenRound(item, tally) || tally.since !== undefined) return '';
   const { ballots, needs = 0 } = tally,
     shown = tally.result.turnout.ballots;
-  if (shown === 0 && needs > 0) return i18n.t('chart_starts', { n: ballots + needs });
-  return shown < ballots ? i18n.t('chart_holds', { n: ballots - shown }) : '';
+  if (holdsEveryBallot(tally)) return i18n.t('chart_starts', { n: ballots + needs });
+  return shown < ballots ? i18n.t('chart_holds', { shown, cast: ballots }) : '';
 }
 
 /**

@@ -15,6 +15,7 @@ import {
   ballotsCast,
   coverageText,
   heldBackText,
+  holdsEveryBallot,
   includesBallot,
   isWithheld,
   pendingText,
@@ -66,11 +67,11 @@ export function createResults(context) {
     notices.root,
     none,
     coverage,
+    held_back,
     explanation,
     scope.root,
     place,
     breakdown.root,
-    held_back,
     base,
     history,
     codes,
@@ -107,7 +108,9 @@ export function createResults(context) {
       decision.update(item, decided && withShortVerdict(decided));
       setAttr(decision.root, 'data-spoken', verdictText(i18n, item, decided?.sheet)); // a screen reader is told the names
       const pending = pendingText(i18n, state, item, tally);
-      const is_shown = !!result && !isWithheld(tally),
+      const why_held = result ? heldBackText(i18n, item, tally) : '',
+        is_empty = why_held !== '' && holdsEveryBallot(tally), // zeros would read as if my vote were lost
+        is_shown = !!result && !isWithheld(tally) && !is_empty,
         is_projected = state.stage.item === item.id,
         reasons = /** @type {Record<string, import('../../shared/wire.js').T>} */ (
           (is_shown && is_projected && tally?.explained) || {}
@@ -124,11 +127,11 @@ export function createResults(context) {
       );
       setText(coverage, result && tally ? coverageText(i18n, item, tally, ballotsCast(state, item, tally)) : '');
       setShown(coverage, coverage.textContent !== '');
-      setText(held_back, result ? heldBackText(i18n, item, tally) : '');
+      setText(held_back, why_held && mine && !is_empty ? `${why_held} ${i18n.t('my_vote_held')}` : why_held);
       setShown(held_back, held_back.textContent !== '');
       setShown(none, !result);
       setText(none, pending || i18n.t(isVoid(item, round) ? 'history_hidden' : 'no_result'));
-      setText(base, result && tally ? baseText(i18n, item, tally, final) : '');
+      setText(base, result && tally && !is_empty ? baseText(i18n, item, tally, final) : '');
       setShown(base, base.textContent !== '');
       setText(history, historyLine(i18n, item, round));
       setShown(history, history.textContent !== '');

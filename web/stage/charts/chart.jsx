@@ -126,11 +126,12 @@ export function Grow({ x = 0, y = 0, children }) {
 }
 
 /** Fills the space of an open vote that has no result yet. @param {{told: ChartProps['told'], x?: number, box: Box}} props */
-export function Invitation({ told: { final, counted }, x = 0, box }) {
+export function Invitation({ told: { final, counted, first_shown }, x = 0, box }) {
   const { i18n, measure } = useProjector();
   if (final || counted > 0) return null;
   const size = 52,
-    lines = wrap(i18n.t('join_title'), box.width * 0.9, (text) => measure(text, size, WEIGHT.medium));
+    says = first_shown ? i18n.t('chart_starts', { n: first_shown }) : i18n.t('join_title'),
+    lines = wrap(says, box.width * 0.9, (text) => measure(text, size, WEIGHT.medium));
   const middle = { x: x + box.width / 2, y: box.height / 2 };
   return <Text class="invitation soft" lines={lines} {...middle} size={size} weight={WEIGHT.medium} align="middle" />;
 }

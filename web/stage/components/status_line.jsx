@@ -55,7 +55,8 @@ export function StatusLine({ scene, state, since, children }) {
   const { workshop, room } = state,
     { item, check, ends } = scene,
     history = roomHistoryLine(i18n, item, scene.round),
-    held_back = scene.has_chart && item ? heldBackText(i18n, item, scene.tally) : '';
+    held_back = scene.has_chart && item ? heldBackText(i18n, item, scene.tally) : '',
+    { voted = 0, of = Infinity } = scene.tally?.attendance ?? {};
   return (
     <footer class="status-line">
       {item?.kind === 'vote' && <VoteStatus scene={scene} state={state} since={since} />}
@@ -87,7 +88,7 @@ export function StatusLine({ scene, state, since, children }) {
               {history}
             </span>
           )}{' '}
-          {held_back && <span data-held-back="">{held_back}</span>}
+          {held_back && <span data-held-back={voted > 0 && voted >= of ? 'all-voted' : ''}>{held_back}</span>}
         </p>
       )}
     </footer>

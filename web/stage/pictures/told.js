@@ -3,6 +3,7 @@
 
 import { adoptedBy, chartOf } from '../../shared/chart_model.js';
 import { shareTexts, valueText } from '../../shared/chart_text.js';
+import { holdsEveryBallot } from '../../shared/result_status.js';
 import { joinNames } from '../../shared/sheet.js';
 
 /** @typedef {import('../../shared/wire.js').Item} Item */
@@ -47,6 +48,8 @@ export function tell({ item, tally, final, keeps_order = false }, i18n, sorted) 
     keeps_order,
     round: tally.round,
     ballots: tally.ballots,
+    /** With which ballot the chart starts, if some have arrived and all are held back; otherwise 0. */
+    first_shown: tally.ballots > 0 && holdsEveryBallot(tally) ? tally.ballots + (tally.needs ?? 0) : 0,
     params: item.params ?? {},
     /** What a listing is of, so that another round starts at its first page. */
     key: `${item.id}/${tally.round}`,

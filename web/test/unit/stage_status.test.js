@@ -34,7 +34,7 @@ test('a live chart says when it starts, and then how many ballots it holds back'
   const text = (tally, item = live) => heldBackText(i18n, item, tally);
   assert.equal(text(tallyOf(0, 0, { needs: 3 })), 'chart_starts 3');
   assert.equal(text(tallyOf(0, 2, { needs: 1 })), 'chart_starts 3');
-  assert.equal(text(tallyOf(11, 13, { needs: 1 })), 'chart_holds 2');
+  assert.equal(text(tallyOf(11, 13, { needs: 1 })), 'chart_holds 11 13');
   assert.equal(text(tallyOf(2, 2)), '');
   assert.equal(text(tallyOf(11, 13, { needs: 1, since: 4 })), '', 'frozen');
   assert.equal(text(tallyOf(11, 13, { needs: 1 }), { ...live, status: 'closed' }), '');
