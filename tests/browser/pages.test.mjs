@@ -135,14 +135,14 @@ inEachEngine(
 inEachEngine(
   "the phone's page",
   (place) => {
-    test('comes in one answer of 40,000 bytes at most, and nothing else is needed for a vote', async (t) => {
+    test('comes in one answer of 40,000 bytes at most, and a vote needs only the encryption library', async (t) => {
       const running = await server(t, agenda());
       const byWire = await facilitator(t, running);
       await byWire.act('open', { item: 'one' });
       const witness = await Witness.open(running.port);
       atEnd(t, () => witness.close());
-      // What is fetched for later never comes: a vote is cast with what the one answer brought.
-      witness.loses = (path) => path.startsWith('/m/');
+      // What is fetched for later never comes: a vote is cast with the one answer and the library.
+      witness.loses = (path) => path.startsWith('/m/') && !path.startsWith('/m/encryption-');
       const phone = await Phone.open(await place.context(t), running, { port: witness.port, group: 'tanneries' });
       await phone.seesVote('ما الأولوية الأولى؟');
       await phone.votes({ choice: 'lab' });
@@ -150,7 +150,7 @@ inEachEngine(
       assert.equal(page.encoding, 'gzip');
       assert.ok(page.bytes <= phoneBytesMax, `${page.bytes} bytes`);
       assert.deepEqual(
-        others.filter(({ path, status }) => status === 200 && !/^.(fonts|favicon|api)/.test(path)),
+        others.filter(({ path, status }) => status === 200 && !/^.(fonts|favicon|api|m.encryption-)/.test(path)),
         [],
         'nothing else was needed',
       );

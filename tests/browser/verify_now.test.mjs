@@ -103,11 +103,10 @@ async function holdVotes(t) {
 /** Runs in the page: from now on, headlines that come over its socket name B in place of A. */
 function alterSocket() {
   const { parse } = JSON;
-  JSON.parse = (text, ...more) =>
-    parse(
-      /^\{"type":"(change|tally)"/.test(text) ? text.replaceAll('{"options":["a"]}', '{"options":["b"]}') : text,
-      ...more,
-    );
+  JSON.parse = (text) => {
+    const message = parse(text);
+    return message?.type ? parse(text.replaceAll('{"options":["a"]}', '{"options":["b"]}')) : message;
+  };
 }
 
 /** Runs before the page: every member of the socket's welcome that verification exempts gets another value. */
