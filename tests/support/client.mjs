@@ -10,6 +10,9 @@ import { random } from './random.mjs';
 import { timeLimit } from './time_limit.mjs';
 import { until } from './until.mjs';
 
+/** How long the server waits for the first request on a connection. */
+const HEAD_TIMEOUT_MS = 5000;
+
 /** @typedef {import('./http.mjs').Target & {code: string}} Workshop */
 
 const WebSocket = need('ws');
@@ -35,6 +38,7 @@ export class Connection {
    */
   static async open(workshop, hello, { search = '', headers, follows = true, encrypts = false } = {}) {
     const connection = new Connection(),
+      began = performance.now(),
       url = `ws://${hostOf(workshop)}/ws/${workshop.code}${encrypts ? `?box&${search.slice(1)}` : search}`,
       socket = new WebSocket(url, 'sawt.1', { perMessageDeflate: false, headers });
     connection.socket = socket;
@@ -47,7 +51,13 @@ export class Connection {
       connection.messages.push(message);
       connection.onMessage?.(message);
     });
-    await once(socket, 'open');
+    try {
+      await once(socket, 'open');
+    } catch (error) {
+      // A test that renders pages can be too busy to send its request before the server stops waiting for one.
+      if (error.code !== 'ECONNRESET' || performance.now() - began < HEAD_TIMEOUT_MS) throw error;
+      return Connection.open(workshop, hello, { search, headers, follows, encrypts });
+    }
     if (encrypts) connection.#channel = openSocketChannel((await connection.next(({ type }) => type === 'key')).public);
     if (hello) connection.send({ type: 'hello', ...hello });
     return connection;
