@@ -73,9 +73,9 @@ inEachEngine(
         Array.from({ length: 23 }, (_, at) => agenda.groups[at % 7].id),
       );
       await desk.opens('priorities');
-      // The first option gets five ballots, which fill the scale of the open vote.
+      // The first option gets a point from everyone, so it nearly fills the scale whichever ballots are held back.
       for (const [at, voter] of people.entries()) {
-        voter.cast('priorities', { points: { [item.options[at < 20 ? at % 10 : 0].id]: 3 } });
+        voter.cast('priorities', { points: { [item.options[0].id]: 1, [item.options[1 + (at % 9)].id]: 3 } });
         if (at === 2) await stage.sees('the first vote shows', () => !!document.querySelector('.row[data-count="3"]'));
       }
       await stage.showsTurnout(23, 23);
