@@ -124,6 +124,7 @@ public:
 
     const counting_rule& rule() const { return *rule_; }
     const electorate& entitled() const { return entitled_; }
+    void set_entitled(const electorate& entitled) { entitled_ = entitled; }
     void set_eligible(std::uint64_t eligible) {
         entitled_.eligible = eligible;
         entitled_.is_counted = true;

@@ -44,14 +44,15 @@ struct ballot_cast {
     std::string ballot;
 };
 
-// A ballot of a secret vote while its round is open. Only the room can read it, as long as it has the round's key.
+// An encrypted ballot of an anonymous or secret vote. Only the room can read it, as long as it has the round's key.
 struct ballot_sealed {
     std::string once;  // stands for the message's id, which is nowhere in the log
     std::string item;
     round_number round = 1;
     std::string voter;
     std::string channel = "phone";
-    std::string sealed;  // base 64, of one length in the whole round
+    std::string sealed;   // base 64, of one length in the whole round
+    std::string group{};  // "" for none, and in a secret vote
 };
 
 // One of them after the close, of nobody: they come together, in the order of their codes.
@@ -62,7 +63,14 @@ struct ballot_opened {
     std::string code;         // code_of the message's id, by which its own phone finds it
     std::string ballot;       // canonical JSON
     std::string salt{};  // anybody may ask for a leaf's hash, and all else here can be guessed; "" in logs of before
+
+    // Only in anonymous votes.
+    std::string group{};       // "" for none, or merged_groups_label
+    entry_number close = 0;    // the entry that closed the round, because a reopened round is listed again
+    std::uint64_t before = 0;  // in a Delphi vote, the place of this voter's ballot in the previous round; 0 for none
 };
+
+inline constexpr std::string_view merged_groups_label = "others";
 
 // `annul` is "void" in the log, which C++ keeps for itself.
 enum class deed : std::uint8_t {
@@ -161,7 +169,8 @@ struct answer_limits {
     bool empty() const { return !lowest && !highest; }
 };
 
-// One paper of a pile. In a secret vote the log has only `sealed`, which is made as that of a ballot_sealed.
+// One paper of a pile. In a sealed round the log has `sealed` in place of `ballot`, which is made as that of a
+// ballot_sealed.
 struct paper_ballot {
     std::string group{};   // "" for none
     std::string ballot{};  // canonical JSON
@@ -248,7 +257,7 @@ std::variant<entry, entry_problem> read_entry(std::string_view line);
 // id of another.
 std::string once_key(const event& what);
 
-// By which a voter finds a secret ballot after the close: nobody else knows the id, and nobody can make two that share
+// By which a voter finds a sealed ballot after the close: nobody else knows the id, and nobody can make two that share
 // a code as they like.
 std::string code_of(std::string_view id);
 

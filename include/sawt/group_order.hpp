@@ -1,10 +1,11 @@
-// Which stakeholder groups stand together so that nobody learns how a few people voted. It is settled once for a
-// workshop, from those who are there when voting begins, and holds for every vote, page and file: two tables that merge
-// differently could be subtracted from each other, and whoever comes later cannot lift a small group over the limit.
+// Which stakeholder groups stand together so that nobody learns how a few people voted. A sealed round decides that by
+// its own ballots. All other tables share one order for the workshop, because two tables that merge differently could
+// be subtracted from each other.
 #pragma once
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <span>
 #include <string>
 #include <vector>
@@ -26,6 +27,9 @@ public:
     // People of no group whom no phone stands for: raised hands, which the whole room has seen.
     void add_hands(std::uint64_t hands);
 
+    // From now on the ballots alone decide, and these groups are merged in any case.
+    void follow_ballots(std::vector<std::string> merged) { merged_in_list_ = std::move(merged); }
+
     // For each of these groups, of which so many (ballots, people) are to be told, whether it stands with others. The
     // groups join in one order, the smallest first, and no further than needed.
     std::vector<bool> together(std::span<const std::string> groups, std::span<const std::uint64_t> told) const;
@@ -36,6 +40,16 @@ private:
         std::uint64_t gathered = 0;
     };
     std::vector<place> places_;  // in the order in which they join the others
+    std::optional<std::vector<std::string>> merged_in_list_;
 };
+
+struct group_size {
+    std::uint64_t ballots = 0;
+    bool is_merged = false;
+    bool joins_first = false;  // if the small groups need another one
+};
+
+// Merges the groups with fewer than `limit` ballots, and then the next smallest until they have that many or none.
+void merge_small_groups(std::span<group_size> groups, std::uint64_t limit);
 
 }  // namespace sawt

@@ -11,7 +11,10 @@
 namespace sawt {
 
 // The newest version that this library reads and writes.
-inline constexpr std::uint32_t log_format_max = 10;
+inline constexpr std::uint32_t log_format_max = 11;
+
+// From this version on, a secret round loses no ballots by closing early, and ballots decide which groups are small.
+inline constexpr std::uint32_t sealed_rounds_format = 11;
 
 // The entry that declares a version. A log stores it once, however many nodes propose it.
 act format_declaration(std::uint32_t version);

@@ -41,5 +41,6 @@ bool takes_piles(const item& vote);
 
 // The voter under which a round keeps a paper, by its index in the pile. No participant can have this pseudonym.
 std::string voter_of_paper(std::string_view pile, std::size_t index);
+bool is_voter_of_paper(std::string_view voter);
 
 }  // namespace sawt

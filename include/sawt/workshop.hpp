@@ -76,6 +76,7 @@ struct round_votes {
     std::vector<std::string> groups;
     group_order order;
     bool closed = false;
+    std::uint64_t ballots = 0;  // including sealed ones, which `box` lacks
 };
 
 round_result count(const round_votes& votes);
@@ -106,6 +107,22 @@ struct flip_chart_idea {
     std::uint32_t count = 0;
 };
 
+// The list of a sealed round's ballots, which follows each close.
+struct ballot_list {
+    // The small groups of an anonymous round that have ballots, and those that joined them. Nothing in a secret round.
+    std::optional<std::vector<std::string>> merged;
+
+    // Their ballots are listed under merged_groups_label, and counted for the first of them. False if they weigh
+    // differently, because the total then needs their names.
+    bool hides_merged = false;
+
+    std::map<std::string, std::uint64_t, std::less<>> missing;  // the ballots still to come, by label
+    std::string newest_code;
+    std::vector<std::string> keys;  // into vote_round::ballots, by place; only if a later round is compared with this
+
+    std::string_view label_of(std::string_view group) const;
+};
+
 struct vote_round {
     round_number number = 1;
     item_status status = item_status::waiting;
@@ -130,20 +147,27 @@ struct vote_round {
     local_text annulled;                                              // why the round is void; empty while it stands
     std::map<std::string, local_text, std::less<>> annulled_options;  // by option id
     std::unique_ptr<ballot_box> box;
-    kept_ballots ballots;  // by voter; in a sealed round those that are opened, by their codes, with "PLACE SALT" as id
+    kept_ballots ballots;  // by voter; in a sealed round the listed ones by their codes, with "PLACE BEFORE SALT" as id
 
-    // The ballots of a secret vote come sealed. The newest one of each voter is kept, and at the close they are opened:
-    // until the last one is, the round has no result and no check code. Then their texts are forgotten, and what is
-    // left tells who has voted.
+    // The ballots of anonymous and secret votes come sealed. The newest one of each voter is kept, and at the close
+    // they are listed: until the last one is, the round has no result and no check code.
     bool is_sealed = false;
     kept_ballots sealed;
-    std::uint64_t to_open = 0;  // how many there are, fixed at the close
-    std::uint64_t withheld_under =
-        0;  // not 0: they were fewer than this limit of the workshop, and none is ever opened
-    std::string newest_code;
+    std::uint64_t to_open = 0;         // how many there are, fixed at the close
+    std::uint64_t withheld_under = 0;  // not 0: none is listed; the workshop's minimum for a secret vote at that time
+    bool was_annulled_unread = false;  // it is withheld because it was annulled while open, however many had voted
+    ballot_list list;
     utc_seconds closed_at = 0;  // the time of all opened ballots
 
+    // It cannot be reopened. Once it is listed, its key is destroyed, and `sealed` tells only who has voted.
+    bool is_final = false;
+
     bool is_opening() const { return is_sealed && status == item_status::closed && ballots.size() < to_open; }
+    bool is_unread() const {
+        return (is_sealed && status == item_status::open) || is_opening();
+    }  // only turnout is known
+    bool needs_key() const { return status == item_status::waiting || (is_sealed && (!is_final || is_opening())); }
+    entry_number list_close() const { return list.merged ? closed : 0; }  // `close` in its opened ballots
     const kept_ballots& by_voter() const { return is_sealed ? sealed : ballots; }
     mutable known_readings readings;                          // of the box's rule, while the round is open
     std::map<std::string, std::uint64_t, std::less<>> voted;  // by group, of the ballots above
@@ -455,7 +479,8 @@ public:
     group_order order_in(const vote_round& round) const;
     const group_order& order() const { return order_; }
 
-    // Up to where the log may be given away: while a secret vote goes on, not further than to before its opening.
+    // Up to where the log may be given away. Only an open secret round that is not sealed, as the oldest logs have
+    // them, holds anything back.
     entry_number last_public() const;
 
     // Options that a vote once had, with placeholders for texts that quote what is hidden now.
@@ -464,7 +489,7 @@ public:
     // The first text of an opened vote that hiding this term of `source` replaces, whether or not it is hidden now.
     std::optional<ballot_text> ballot_text_quoting(const item_state& source, const std::string& term) const;
 
-    // Counts a round as it stands.
+    // Counts a round as it stands. An unread one counts as empty.
     round_result count(const item_state& of, const vote_round& round) const;
 
     // A copy to be counted elsewhere.
@@ -495,9 +520,9 @@ private:
     void take_show(const act& done);
     void take_lock(const act& done, utc_seconds at);
     void take_exclusion(item_state& it, const act& done);
-    void prepare_opening(const item& vote, vote_round& round);
+    void prepare_list(item_state& it, const act& closing);
+    void finalise_rounds(item_state& it);
     void exclude_sealed(vote_round& round, const act& done);
-    static void forget_texts(vote_round& round);
     void take_cover(item_state& it, const act& done);
     void take_stacking(item_state& it, const act& done);
     void take_hands(item_state& it, const act& done, applied& into);

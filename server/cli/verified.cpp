@@ -85,6 +85,10 @@ void print_round(std::ostream& to, const workshop& state, const item_state& it, 
     if (it.rounds.size() > 1) to << ", round " << round.number;
     to << ", " << to_text(round.status);
     if (!round.check.empty()) to << ", check code " << round.check;
+    if (round.is_unread() || round.was_annulled_unread) {
+        to << "\n    " << plural(round.ballots_told(), "ballot", "ballots") << ", not decrypted\n";
+        return;
+    }
     to << "\n    " << plural(counted.cast.ballots, "ballot", "ballots") << ": " << counted.cast.counted()
        << " counted, " << counted.cast.empty - counted.cast.spoiled << " empty";
     if (counted.cast.spoiled > 0) to << ", " << counted.cast.spoiled << " spoiled";

@@ -8,6 +8,7 @@
 #include "server/record/state/pile_commands.hpp"
 #include "server/record/state/project_progress.hpp"
 #include "server/record/state/raised_hands.hpp"
+#include "server/record/state/sealed_rounds.hpp"
 #include "server/record/state/word_languages.hpp"
 #include "server/record/counting/reason_category.hpp"
 #include "server/record/state/command_refusal.hpp"
@@ -200,7 +201,7 @@ bool is_allowed(const workshop& state, role sender, const act& command) {
 }
 
 decision decide(const workshop& state, const actor& who, const act_request& asked, utc_seconds now,
-    const std::array<unsigned char, 16>& random) {
+    const std::array<unsigned char, 16>& random, const ballot_box* released) {
     if (!is_allowed(state, who.as, asked.what)) return refusal{reason::not_allowed, "", {}};
     if (const std::string_view notice = retirement_notice(asked.what); !notice.empty())
         return malformed_command(std::string(notice));
@@ -212,7 +213,7 @@ decision decide(const workshop& state, const actor& who, const act_request& aske
     if (done.what == deed::pile && !state.is_archived()) return decide_pile(state, std::move(done), random);
     if (it != nullptr) turn_into_project_edit(done, *it);
     if (done.what == deed::open && it != nullptr && !it->rounds.empty())
-        done.sealed = it->plan.ballots == secrecy::secret && it->now().status == item_status::waiting;
+        done.sealed = takes_sealed_ballots(it->plan) && it->now().status == item_status::waiting;
     if (done.what == deed::open && it != nullptr && asks_for_reasons(it->plan) &&
         options_asked_about(state, it->plan).empty())
         return refuse_command("no-reason-options", "reasons need a vote that has options and is no election");
@@ -229,7 +230,7 @@ decision decide(const workshop& state, const actor& who, const act_request& aske
     if (done.what == deed::plan_register) done.set = planning::with_reporting_rules(done.set);
     if (auto why = done.what == deed::plan_register ? planning::check_register_on_arrival(done, now) : std::nullopt)
         return *std::move(why);
-    if (auto why = disclosure::check_command(state, done)) return *std::move(why);
+    if (auto why = disclosure::check_command(state, done, released)) return *std::move(why);
     if (done.what == deed::cover) done.mode.reset();  // it was only a condition, which the log does not need
     return if_lawful(state, std::move(done));
 }

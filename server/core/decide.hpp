@@ -31,9 +31,10 @@ std::optional<refusal> objection(const workshop& state, role as, bool gave_name,
 // Whether this role may send the command at all. An assistant may name only items that the room has seen.
 bool is_allowed(const workshop& state, role sender, const act& command);
 
-// `now` in seconds since 1970, for a countdown's end; `random` for the id of a new item that has none.
+// `now` in seconds since 1970, for a countdown's end; `random` for the id of a new item that has none. If the
+// command's item is an open anonymous vote, `released` has its ballots as far as the room may see them.
 decision decide(const workshop& state, const actor& who, const act_request& asked, utc_seconds now,
-    const std::array<unsigned char, 16>& random);
+    const std::array<unsigned char, 16>& random, const ballot_box* released = nullptr);
 
 // The step of a countdown that came to its end, for the item's current round; refused where the countdown only warns or
 // is gone.

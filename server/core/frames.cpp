@@ -4,6 +4,7 @@
 #include "server/core/item_deltas.hpp"
 #include "server/core/project_frames.hpp"
 #include "server/core/refusal_text.hpp"
+#include "server/core/sealing.hpp"
 #include "server/core/work_reports.hpp"
 
 #include <sawt/plan.hpp>
@@ -92,7 +93,8 @@ void add_connections(std::string& view, const presence& here, bool is_locked) {
 std::string mine_view(const visible_voter& of, const guest& who) {
     std::string mine = "{";
     for (const auto& [id, voter] : who.voter_of)
-        if (const std::string ballot = newest_ballot(of, id, voter); !ballot.empty()) add_json(mine, id, ballot);
+        if (const std::string ballot = newest_ballot(of, id, voter, who.keys); !ballot.empty())
+            add_json(mine, id, ballot);
     return mine + "}";
 }
 
@@ -145,7 +147,8 @@ std::string you_view(const visible_voter& of, const guest& who) {
 
 }  // namespace
 
-std::string newest_ballot(const visible_voter& of, const std::string& item, const std::string& voter) {
+std::string newest_ballot(
+    const visible_voter& of, const std::string& item, const std::string& voter, const round_keys* keys) {
     const auto own = of.ballot(item, voter);
     if (!own) return {};
     std::string one = "{";
@@ -154,10 +157,13 @@ std::string newest_ballot(const visible_voter& of, const std::string& item, cons
     if (own->entry == 0)
         return one + R"(,"id":"","entry":0,"ballot":{"table":")" + voter.substr(voter_of_table("").size()) +
             R"(","sheets":[]}})";
-    if (!own->ballot.empty()) {
-        add_id(one, "id", own->id);
-        add_json(one, "ballot", own->ballot);
-        one.append(own->spare_bytes, ' ');
+    decrypted_ballot says{std::string(own->id), std::string(own->ballot)};
+    if (const round_id round{item, own->round}; !own->sealed.empty() && keys != nullptr && keys->contains(round))
+        says = decrypt(round, voter, own->sealed, keys->at(round));
+    if (is_id(says.id)) {
+        add_id(one, "id", says.id);
+        add_json(one, "ballot", says.ballot);
+        one.append(own->padded_bytes - std::min(own->padded_bytes, says.ballot.size()), ' ');
     }
     add_number(one, "entry", own->entry);
     add_id(one, "code", short_code(own->leaf));

@@ -2,6 +2,7 @@
 // one person. Pure.
 #pragma once
 
+#include "server/core/identity.hpp"
 #include "server/core/views.hpp"
 #include "server/disclosure/visible_voter.hpp"
 
@@ -37,11 +38,13 @@ struct guest {
     bool is_remote = false;                // came through online access, and so cannot see the projector
     std::string also_tallies{};            // of items in `also`, with commas between them
     std::string history{};                 // as JSON text, if it was asked for; or ""
+    const round_keys* keys = nullptr;      // for the voter's own anonymous ballots
 };
 
-// The ballot of a voter in the current round of an item, as a welcome tells it; "" where there is none. What a sealed
-// one says only its phone knows.
-std::string newest_ballot(const visible_voter& of, const std::string& item, const std::string& voter);
+// The ballot of a voter in the current round of an item, as a welcome tells it; "" where there is none. What an
+// anonymous one says needs its round's key, and what a secret one says only its phone knows.
+std::string newest_ballot(
+    const visible_voter& of, const std::string& item, const std::string& voter, const round_keys* keys = nullptr);
 
 enum class welcome_scope : std::uint8_t {
     current,           // voters get the items that are open or on the projector; other roles get all that they may see

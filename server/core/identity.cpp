@@ -164,6 +164,13 @@ std::string without_round_key(const std::string& json_text, const round_id& of, 
     return rewritten(json_text, *keys);
 }
 
+std::string with_round_keys(const std::string& json_text, round_keys rounds) {
+    auto keys = read_keys(json_text);
+    if (!keys || keys->rounds == rounds) return json_text;
+    keys->rounds = std::move(rounds);
+    return rewritten(json_text, *keys);
+}
+
 std::string with_page_keys(const std::string& json_text, const page_keys& fresh) {
     auto keys = read_keys(json_text);
     if (!keys) return json_text;

@@ -22,6 +22,7 @@ namespace sawt::core {
 
 using sealing_key = std::array<unsigned char, 32>;      // of the ballots of one round (sealing.hpp)
 using round_id = std::pair<std::string, round_number>;  // an item and a round of it
+using round_keys = std::map<round_id, sealing_key>;
 
 // All that a workshop keeps secret, as it is stored with the log: one JSON text.
 struct workshop_keys {
@@ -32,9 +33,9 @@ struct workshop_keys {
     std::string source;    // SHA-256 of the agenda file it was made from, so that the same file is not made twice; ""
                            // when made at the desk
     bool changed = false;  // the first three, at the desk
-    std::map<round_id, sealing_key> rounds{};  // of secret votes, until their ballots are opened
-    std::string long_code{};                   // what the QR picture holds besides the six digits; "" for none
-    std::string assistant_link{};              // read here, and written with the workshop_metadata
+    round_keys rounds{};   // of sealed rounds, as long as they need them
+    std::string long_code{};       // what the QR picture holds besides the six digits; "" for none
+    std::string assistant_link{};  // read here, and written with the workshop_metadata
 };
 
 // Those that open pages, and can be changed.
@@ -58,6 +59,9 @@ std::optional<workshop_keys> read_keys(std::string_view json_text);
 // And without it, unless that is another one by now. As it was where it cannot be read.
 std::string with_round_key(const std::string& json_text, const round_id& of, const sealing_key& key);
 std::string without_round_key(const std::string& json_text, const round_id& of, const sealing_key& key);
+
+// The stored text with these round keys in place of its own.
+std::string with_round_keys(const std::string& json_text, round_keys rounds);
 
 // The stored text with other keys for the pages; all else in it stays.
 std::string with_page_keys(const std::string& json_text, const page_keys& fresh);
@@ -95,8 +99,8 @@ public:
 
     const workshop_keys& keys() const { return keys_; }
 
-    // The keys of secret rounds, which nothing but the room that opens them needs to know.
-    std::map<round_id, sealing_key> take_rounds() { return std::exchange(keys_.rounds, {}); }
+    // The keys of sealed rounds, which nothing but the room that opens them needs to know.
+    round_keys take_rounds() { return std::exchange(keys_.rounds, {}); }
 
     // The same workshop, whose pages have other keys.
     identity with(const page_keys& fresh) const;

@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <span>
 #include <tuple>
+#include <unordered_map>
 
 namespace sawt::core {
 
@@ -25,29 +26,52 @@ std::string bound_to(const std::string& item, round_number round, std::string_vi
     return item + "\n" + std::to_string(round) + "\n" + std::string(voter);
 }
 
-struct said {
-    std::string code, id, ballot;
+struct listed_ballot {
+    std::string code;
+    decrypted_ballot says;
+    std::string_view label;    // of its group
+    std::uint64_t before = 0;  // see ballot_opened
+    std::string_view voter;    // for the next round of a Delphi vote; it is never logged
+
+    // Ballots that differ only in their voters are interchangeable.
+    auto order() const { return std::tie(code, says.id, says.ballot, label, before, voter); }
 };
 
-said read_sealed(const std::string& bound, const kept_ballot& kept, const sealing_key& key) {
-    const said unreadable{code_of(bound), bound, "null"};
-    const auto sealed = from_base64(kept.ballot);
-    constexpr std::size_t more = sizeof(sealing_nonce) + crypto_aead_xchacha20poly1305_ietf_ABYTES;
-    if (!sealed || sealed->size() < more) return unreadable;
-    std::string text(sealed->size() - more, padding);
-    const auto cipher = std::span(*sealed).subspan(sizeof(sealing_nonce));
-    if (crypto_aead_xchacha20poly1305_ietf_decrypt(reinterpret_cast<unsigned char*>(text.data()), nullptr, nullptr,
-            cipher.data(), cipher.size(), start_of(bound), bound.size(), sealed->data(), key.data()) != 0)
-        return unreadable;
-    const std::size_t ballot = text.find(behind_id) + 1;
-    std::string id = text.substr(0, ballot - 1);
-    return {code_of(id), std::move(id), text.substr(ballot, text.find(padding, ballot) - ballot)};
+using places_by_voter = std::unordered_map<std::string_view, std::uint64_t>;
+
+places_by_voter places_in_previous(const item_state& of, const vote_round& round, const round_keys& keys);
+
+std::vector<listed_ballot> sorted_ballots(const item_state& of, const vote_round& round, const round_keys& keys) {
+    const round_id id{of.plan.id, round.number};
+    const sealing_key& key = keys.at(id);
+    const places_by_voter previous = places_in_previous(of, round, keys);
+    std::vector<listed_ballot> all;
+    all.reserve(round.sealed.size());
+    round.sealed.each([&](std::string_view voter, const kept_ballot& kept) {
+        if (round.excluded.contains(voter)) return;
+        decrypted_ballot says = decrypt(id, voter, kept.ballot, key);
+        const auto before = previous.find(voter);
+        all.push_back({code_of(says.id), std::move(says), round.list.label_of(kept.group),
+            before == previous.end() ? 0 : before->second, voter});
+    });
+    std::ranges::sort(all, {}, &listed_ballot::order);
+    return all;
 }
 
-// Made of the place alone, so it says nothing of the voter, and is the same when a close is finished after a crash.
-std::string salt_at(std::size_t place, const sealing_key& key) {
+// Empty unless the round is compared with the previous one, and that can still be decrypted.
+places_by_voter places_in_previous(const item_state& of, const vote_round& round, const round_keys& keys) {
+    places_by_voter places;
+    const vote_round* previous = round.shifts ? of.round(round.number - 1) : nullptr;
+    if (previous == nullptr || previous->is_final || !keys.contains({of.plan.id, previous->number})) return places;
+    for (const listed_ballot& one : sorted_ballots(of, *previous, keys)) places.emplace(one.voter, places.size() + 1);
+    return places;
+}
+
+// Made of the list and the place alone, so it says nothing of the voter, and is the same when a close is finished after
+// a crash.
+std::string salt_at(entry_number close, std::uint64_t place, const sealing_key& key) {
     std::array<unsigned char, 16> salt{};
-    crypto_kdf_derive_from_key(salt.data(), salt.size(), place, "sawtsalt", key.data());
+    crypto_kdf_derive_from_key(salt.data(), salt.size(), close << 32U | place, "sawtsalt", key.data());
     return to_text(salt);
 }
 
@@ -62,22 +86,33 @@ ballot_sealed seal(
     sealed.resize(nonce.size() + text.size() + crypto_aead_xchacha20poly1305_ietf_ABYTES);
     crypto_aead_xchacha20poly1305_ietf_encrypt(sealed.data() + nonce.size(), nullptr, start_of(text), text.size(),
         start_of(bound), bound.size(), nullptr, nonce.data(), key.data());
-    return {std::move(once), cast.item, cast.round, cast.voter, cast.channel, to_base64(sealed)};
+    return {std::move(once), cast.item, cast.round, cast.voter, cast.channel, to_base64(sealed), cast.group};
 }
 
-std::vector<ballot_opened> unseal(const item_state& of, const vote_round& round, const sealing_key& key) {
-    std::vector<said> all;
-    round.sealed.each([&](std::string_view voter, const kept_ballot& kept) {
-        if (!round.excluded.contains(voter))
-            all.push_back(read_sealed(bound_to(of.plan.id, round.number, voter), kept, key));
-    });
-    std::sort(all.begin(), all.end(), [](const said& a, const said& b) {
-        return std::tie(a.code, a.id, a.ballot) < std::tie(b.code, b.id, b.ballot);
-    });
+decrypted_ballot decrypt(
+    const round_id& round, std::string_view voter, std::string_view sealed, const sealing_key& key) {
+    std::string bound = bound_to(round.first, round.second, voter);
+    const auto bytes = from_base64(sealed);
+    constexpr std::size_t more = sizeof(sealing_nonce) + crypto_aead_xchacha20poly1305_ietf_ABYTES;
+    if (!bytes || bytes->size() < more) return {std::move(bound), "null"};
+    std::string text(bytes->size() - more, padding);
+    const auto cipher = std::span(*bytes).subspan(sizeof(sealing_nonce));
+    if (crypto_aead_xchacha20poly1305_ietf_decrypt(reinterpret_cast<unsigned char*>(text.data()), nullptr, nullptr,
+            cipher.data(), cipher.size(), start_of(bound), bound.size(), bytes->data(), key.data()) != 0)
+        return {std::move(bound), "null"};
+    const std::size_t ballot = text.find(behind_id) + 1;
+    return {text.substr(0, ballot - 1), text.substr(ballot, text.find(padding, ballot) - ballot)};
+}
+
+std::vector<ballot_opened> unseal(const item_state& of, const vote_round& round, const round_keys& keys) {
+    const sealing_key& key = keys.at({of.plan.id, round.number});
     std::vector<ballot_opened> opened;
-    for (said& one : all)
-        opened.push_back({of.plan.id, round.number, opened.size() + 1, std::move(one.code), std::move(one.ballot),
-            salt_at(opened.size() + 1, key)});
+    opened.reserve(round.to_open);
+    for (listed_ballot& one : sorted_ballots(of, round, keys)) {
+        const std::uint64_t place = opened.size() + 1;
+        opened.push_back({of.plan.id, round.number, place, std::move(one.code), std::move(one.says.ballot),
+            salt_at(round.list_close(), place, key), std::string(one.label), round.list_close(), one.before});
+    }
     return opened;
 }
 

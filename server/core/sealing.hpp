@@ -1,6 +1,6 @@
-// Secret votes: how a ballot is sealed while its round is open, and how all are opened at the close. Each round has a
-// key of its own, which is destroyed then; from that moment on nobody can find out whose ballot was whose, with the log
-// and the server's whole data folder in hand. Pure: keys and nonces come in.
+// How the ballots of anonymous and secret votes are sealed while their round is open, and listed at the close. Each
+// round has a key of its own. Once that is destroyed, nobody can find out whose ballot was whose, even with the log and
+// the server's whole data folder. Pure: keys and nonces come in.
 #pragma once
 
 #include "server/core/identity.hpp"
@@ -20,9 +20,17 @@ using sealing_nonce = std::array<unsigned char, 24>;
 ballot_sealed seal(
     const item& vote, const ballot_cast& cast, std::string once, const sealing_key& key, const sealing_nonce& nonce);
 
+struct decrypted_ballot {
+    std::string id;
+    std::string ballot;  // canonical JSON
+};
+
+// A text that the key does not open becomes an invalid ballot, not a missing one.
+decrypted_ballot decrypt(
+    const round_id& round, std::string_view voter, std::string_view sealed, const sealing_key& key);
+
 // What a closed round has sealed, without the voters that were left out: in the order of their codes, which say nothing
-// of who voted when. The same each time. A text that the key does not open becomes an invalid ballot, not a missing
-// one.
-std::vector<ballot_opened> unseal(const item_state& of, const vote_round& round, const sealing_key& key);
+// of who voted when. The same each time. `keys` must have the round's key.
+std::vector<ballot_opened> unseal(const item_state& of, const vote_round& round, const round_keys& keys);
 
 }  // namespace sawt::core

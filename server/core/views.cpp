@@ -267,6 +267,7 @@ json item_view(const visible_item& it) {
             rounds.back()["piles"].push_back({{"id", pile.id}, {"state", to_text(pile.state)}, {"count", pile.count}});
         if (const auto copied = round.flip_chart_ideas(); copied > 0) rounds.back()["flip_chart"] = copied;
         if (round.was_reopened()) rounds.back()["reopened"] = true;
+        if (round.is_final()) rounds.back()["final"] = true;
         for (const auto& [before, after] : round.edited_wordings())
             rounds.back()["edited"].push_back({{"before", before}, {"after", after}});
     }

@@ -19,12 +19,16 @@ namespace sawt::disclosure {
 
 namespace {
 
+const ballot_box& readable_box(const vote_round& round, const ballot_box* released) {
+    return released != nullptr && round.status == item_status::open ? *released : *round.box;
+}
+
 class board_reader {
 public:
-    board_reader(const item& vote, const vote_round& round)
+    board_reader(const item& vote, const vote_round& round, const ballot_box* released)
         : vote_(vote),
           round_(round),
-          tallies_(round.box->tallies()),
+          tallies_(readable_box(round, released).tallies()),
           categories_(categories_of(vote)),
           has_reasons_(asks_for_reasons(vote)) {}
 
@@ -101,9 +105,9 @@ void limit_board(idea_board& board) {
 }
 
 // The command is a valid `sort`.
-bool mixes_categories(const act& command, const item& vote, const vote_round& round) {
+bool mixes_categories(const act& command, const item& vote, const vote_round& round, const ballot_box* released) {
     const nlohmann::json what = nlohmann::json::parse(command.body);
-    const board_reader board(vote, round);
+    const board_reader board(vote, round, released);
     const auto to = round.stacks.find_topic(what.value("topic", std::string()));
     const std::string wanted = to ? board.topic(*to).category : what.value("category", std::string());
     if (wanted.empty()) return false;
@@ -151,8 +155,8 @@ bool sees_board(audience who, const item_state& it, const vote_round& round) {
     return who == audience::facilitator || (who == audience::assistant && is_open_to_assistants(it.plan, round));
 }
 
-idea_board idea_board_of(const item& vote, const vote_round& round) {
-    const board_reader reader(vote, round);
+idea_board idea_board_of(const item& vote, const vote_round& round, const ballot_box* released) {
+    const board_reader reader(vote, round, released);
     idea_board board;
     std::unordered_map<std::string_view, std::size_t> positions;
     for (std::size_t i = 0; i < round.stacks.all().size(); ++i) {
@@ -170,7 +174,24 @@ idea_board idea_board_of(const item& vote, const vote_round& round) {
     return board;
 }
 
-std::optional<refusal> check_board_access(const workshop& state, const act& command) {
+std::optional<refusal> check_unread_ideas(const workshop& state, const act& command, const ballot_box* released) {
+    const item_state* it =
+        command.what == deed::sort || command.what == deed::categorise ? state.find(command.item) : nullptr;
+    const vote_round* round =
+        it == nullptr ? nullptr : it->round(command.round.value_or(static_cast<round_number>(it->rounds.size())));
+    if (round == nullptr || !round->is_unread() || state.objection(command)) return std::nullopt;
+    // An assistant must not learn from the refusal what was written on a board that is closed to it.
+    if (command.by == "assistant" && !sees_board(audience::assistant, *it, *round))
+        return refusal{reason::not_allowed, "", {}};
+    const auto is_written = [&](const std::string& text) {
+        const std::string term = term_in(it->plan, text);
+        return round->stacks.find_text(term) || has_idea(*round, readable_box(*round, released), term);
+    };
+    if (std::ranges::all_of(command.texts, is_written)) return std::nullopt;
+    return refuse_command("no-such-idea", "options must be texts that voters wrote in this round");
+}
+
+std::optional<refusal> check_board_access(const workshop& state, const act& command, const ballot_box* released) {
     const item_state* it = state.find(command.item);
     const vote_round* round = it == nullptr ? nullptr : it->round(command.round.value_or(0));
     if (round == nullptr || !sees_board(audience::facilitator, *it, *round))
@@ -180,7 +201,7 @@ std::optional<refusal> check_board_access(const workshop& state, const act& comm
     if (command.what == deed::flipchart || state.objection(command)) return std::nullopt;
     if (changes_opened_vote(state, command, it->plan, *round))
         return refuse_command("topic-in-vote", "a vote on this topic has opened");
-    if (command.what != deed::sort || !mixes_categories(command, it->plan, *round)) return std::nullopt;
+    if (command.what != deed::sort || !mixes_categories(command, it->plan, *round, released)) return std::nullopt;
     return refuse_command("other-category", "a topic takes only ideas of its own category");
 }
 

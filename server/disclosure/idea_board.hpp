@@ -36,12 +36,15 @@ struct idea_board {
 
 bool sees_board(audience who, const item_state& it, const vote_round& round);
 
-// Only for a round that the reader sees the board of.
-idea_board idea_board_of(const item& vote, const vote_round& round);
+// Only for a round that the reader sees the board of. `released` is as in core::decide.
+idea_board idea_board_of(const item& vote, const vote_round& round, const ballot_box* released);
+
+// Refuses to move an idea that nobody wrote in an open sealed round, where the state machine cannot tell.
+std::optional<refusal> check_unread_ideas(const workshop& state, const act& command, const ballot_box* released);
 
 // Refuses an assistant's command on a board that is closed to it, and a step that would mix two categories or change
 // what an opened vote is about.
-std::optional<refusal> check_board_access(const workshop& state, const act& command);
+std::optional<refusal> check_board_access(const workshop& state, const act& command, const ballot_box* released);
 
 // For `cover`, `uncover` and `hide_request`. Only the facilitator may change the wording of a vote that has opened.
 std::optional<refusal> check_hiding(const workshop& state, const act& command);

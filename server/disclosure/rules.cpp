@@ -8,6 +8,7 @@
 #include "server/record/state/answer_limits.hpp"
 #include "server/record/state/command_refusal.hpp"
 #include "server/record/state/idea_sorting.hpp"
+#include "server/record/state/sealed_rounds.hpp"
 
 #include <sawt/ballot_limits.hpp>
 #include <sawt/plan.hpp>
@@ -17,9 +18,6 @@
 namespace sawt::disclosure {
 
 namespace {
-
-// Its ballots are readable in the log, under pseudonyms that must not lead to people.
-bool has_anonymous_ballots(const item& vote) { return vote.ballots == secrecy::pseudonymous && !is_by_tables(vote); }
 
 // Among few answers, a quartile that the room has seen lies next to the highest or lowest true answer. The quartiles
 // without the typing errors would then give that answer exactly.
@@ -98,33 +96,23 @@ strategy_plan exported_plan(const workshop& state, audience reader, const plan_q
     return plan;
 }
 
-bool lists_receipt_codes(const item& vote) {
-    return vote.ballots == secrecy::secret && !asks_for_number(vote) && vote.role != item_role::profile;
+bool lists_receipt_codes(const item& vote, const vote_round& round) {
+    return (vote.ballots == secrecy::secret || round.is_sealed) && !asks_for_number(vote) &&
+        vote.role != item_role::profile;
 }
 
 entry_number last_exported_entry(const workshop& state) { return state.last_public(); }
 
-// An exclusion logs the pseudonyms of everyone who joined after a cut-off, and `join` entries have names and card
-// numbers. Two cut-offs therefore identify whoever joined between them. Pseudonyms last for all rounds of a vote.
-std::optional<refusal> check_command(const workshop& state, const act& command) {
-    if (is_board_command(command.what)) return check_board_access(state, command);
+std::optional<refusal> check_command(const workshop& state, const act& command, const ballot_box* released) {
+    if (auto unfit = check_unread_ideas(state, command, released)) return unfit;
+    if (is_board_command(command.what)) return check_board_access(state, command, released);
     if (command.what == deed::cover || command.what == deed::uncover || command.what == deed::hide_request)
         return check_hiding(state, command);
     if (command.what == deed::limit) return check_quartiles_seen(state, command);
-    if (command.what != deed::exclude || !command.since) return std::nullopt;
-    const item_state* it = state.find(command.item);
+    // Replay accepts it in a round that is not sealed, and such an exclusion can still be undone.
+    const item_state* it = command.what == deed::exclude && command.since ? state.find(command.item) : nullptr;
     if (it == nullptr || it->rounds.empty() || !has_anonymous_ballots(it->plan)) return std::nullopt;
-    if (state.has_cards()) return refusal{reason::bad_act, "exclude-with-cards", {}};
-    const vote_round* round = it->round(command.round.value_or(it->now().number));
-    if (round == nullptr || round->status != item_status::closed || command.without.empty())
-        return std::nullopt;  // the state machine refuses these
-    const auto has_other_cut_off = [&](const vote_round& one) { return one.since != 0 && one.since != *command.since; };
-    if (std::any_of(it->rounds.begin(), it->rounds.end(), has_other_cut_off))
-        return refusal{reason::bad_act, "exclude-again", {}};
-    const std::uint64_t least = state.plan().rules.group_limit;
-    if (command.without.size() < least || round->ballots.size() < command.without.size() + least)
-        return refusal{reason::bad_act, "exclude-too-few", {}};
-    return std::nullopt;
+    return refuse_anonymous_exclusion();
 }
 
 // Asking after each ballot of an open vote would tell when its voter joined.

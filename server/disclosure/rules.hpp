@@ -34,15 +34,16 @@ void remove_unpublished_reasons(strategy_plan& plan);
 // The plan in a download for this reader. It uses all results, revealed or not.
 strategy_plan exported_plan(const workshop& state, audience reader, const plan_query& query);
 
-// Whether the vote log gives each secret ballot's receipt code. It does not where the answer describes the voter.
-bool lists_receipt_codes(const item& vote);
+// Whether the vote log gives each listed ballot's receipt code. It does not where the answer describes the voter.
+bool lists_receipt_codes(const item& vote, const vote_round& round);
 
-// The organiser's exports are made from the log up to this entry, which is before any secret vote that is still open.
+// The organiser's exports are made from the log up to this entry, which is the last one unless an open secret vote of
+// the oldest logs has readable ballots.
 entry_number last_exported_entry(const workshop& state);
 
 // Refuses a command whose log entry would help to link anonymous ballots to people. Replay does not ask this, so
-// existing logs keep their results. An `exclude` must have its `without` filled in.
-std::optional<refusal> check_command(const workshop& state, const act& command);
+// existing logs keep their results. `released` is as in core::decide.
+std::optional<refusal> check_command(const workshop& state, const act& command, const ballot_box* released);
 
 // Whether the facilitator may learn how many of a round's ballots came from people who joined after a given time.
 bool sees_arrivals(const workshop& state, const item_state& it, const vote_round& round);

@@ -378,6 +378,7 @@ shown_result show(
 
 result_finder counting_at_once(const workshop& of) {
     return [&of](const item_state& it, const vote_round& round, picture which) {
+        if (round.is_unread()) return std::shared_ptr<const shown_result>();
         return std::make_shared<const shown_result>(
             show(of, it, round, which == picture::frozen ? count(*of.frozen()) : of.count(it, round)));
     };

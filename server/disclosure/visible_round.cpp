@@ -75,6 +75,11 @@ std::vector<std::pair<std::string, std::string>> visible_round::edited_wordings(
     return item_->wordings_edited_since(*round_);
 }
 
+bool visible_round::is_final() const {
+    const bool is_final = round_->is_sealed ? round_->is_final : item_->plan.ballots == secrecy::secret;
+    return is_staff(who_) && round_->status == item_status::closed && is_final;
+}
+
 std::optional<closing_advice> visible_round::closing() const {
     if (!is_staff(who_) || round_->status == item_status::closed) return std::nullopt;
     return advice_on_closing(*state_, *item_);
@@ -115,9 +120,9 @@ visible_tally visible_round::tally(const result_finder& results) const {
     if (!is_participant(who_)) tally.by_channel = round_->by_channel();
     if (!shows_results()) return tally;
     const bool frozen = is_frozen(*state_, *item_, *round_);
-    if (frozen) tally.since_freeze = cast - state_->frozen()->box.cast().ballots;
+    if (frozen) tally.since_freeze = cast - state_->frozen()->ballots;
     auto shown = find_result(results);
-    if (frozen && !is_staff(who_)) tally.ballots = state_->frozen()->box.cast().ballots;
+    if (frozen && !is_staff(who_)) tally.ballots = state_->frozen()->ballots;
     if (shown == nullptr) return tally;
     // A result that was counted a moment ago comes with its own number of ballots.
     tally.ballots = shown->ballots;
@@ -161,7 +166,7 @@ std::vector<std::vector<std::string_view>> visible_round::merged_ideas() const {
     for (const auto& merged : round_->stacks.all()) {
         std::vector<std::string_view> shown;
         for (const std::string& term : merged)
-            if (!item_->plan.covered.contains(term) && (!is_sorted || has_idea(*round_, term)))
+            if (!item_->plan.covered.contains(term) && (!is_sorted || has_idea(*round_, *round_->box, term)))
                 shown.emplace_back(term);
         if (shown.size() > 1) all.push_back(std::move(shown));
     }

@@ -107,6 +107,9 @@ public:
 
     bool was_reopened() const { return round_->was_reopened; }
 
+    // For the staff: it is closed, and its secrecy or its destroyed key rules out reopening.
+    bool is_final() const;
+
     // How many ideas were copied from flip charts, hidden ones included.
     std::uint64_t flip_chart_ideas() const;
 

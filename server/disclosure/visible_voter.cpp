@@ -3,6 +3,8 @@
 #include "server/disclosure/rules.hpp"
 #include "server/record/state/project_editing.hpp"
 
+#include <sstream>
+
 namespace sawt::disclosure {
 
 namespace {
@@ -40,10 +42,12 @@ std::optional<own_ballot> visible_voter::ballot(std::string_view item, const std
     if (!kept) return own.edits.last == 0 ? std::nullopt : std::optional(std::move(own));
     own.entry = kept->entry;
     own.leaf = state_->leaf(kept->entry);
+    own.padded_bytes = padded_ballot_bytes(it->plan);
     if (!round.is_sealed) {
         own.id = kept->id;
         own.ballot = kept->ballot;
-        own.spare_bytes = std::max(padded_ballot_bytes(it->plan), own.ballot.size()) - own.ballot.size();
+    } else if (it->plan.ballots != secrecy::secret) {
+        own.sealed = kept->ballot;
     }
     return own;
 }
@@ -94,9 +98,11 @@ std::optional<entry> visible_voter::decrypted_ballot(
     const vote_round* found = it == nullptr ? nullptr : it->round(round);
     const auto kept = found == nullptr || !found->is_sealed ? std::nullopt : found->ballots.find(code);
     if (!kept) return std::nullopt;
-    const std::string id(kept->id);  // "PLACE SALT"
-    return entry{kept->entry, found->closed_at,
-        ballot_opened{item, round, std::stoull(id), code, std::string(kept->ballot), id.substr(id.find(' ') + 1)}};
+    ballot_opened listed{item, round, 0, code, std::string(kept->ballot)};
+    std::istringstream(std::string(kept->id)) >> listed.place >> listed.before >> listed.salt;
+    listed.group = found->list.label_of(kept->group);
+    listed.close = found->list_close();
+    return entry{kept->entry, found->closed_at, std::move(listed)};
 }
 
 bool is_too_late_for(const item_state& vote, const voting_card& card) {

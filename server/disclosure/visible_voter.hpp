@@ -33,9 +33,10 @@ struct own_ballot {
     entry_number entry = 0;  // 0 if a working group has edits but no ballot
     hash leaf{};
     std::string_view id{};
-    std::string_view ballot{};    // canonical JSON; "" if it is withheld, and then so is the id
-    sheet_edits edits{};          // of a working group
-    std::size_t spare_bytes = 0;  // the padding that hides the length of `ballot`
+    std::string_view ballot{};     // canonical JSON; "" if it is withheld, and then so is the id
+    sheet_edits edits{};           // of a working group
+    std::size_t padded_bytes = 0;  // the length that hides that of `ballot`
+    std::string_view sealed{};     // an anonymous ballot, which may be decrypted for its voter
 };
 
 struct own_card {
@@ -66,7 +67,7 @@ public:
     bool uses_cards() const { return state_->has_cards(); }
     std::optional<own_card> card(const std::string& participant) const;
 
-    // The log entry of a decrypted secret ballot, for whoever has its code. This is the only way in which a secret
+    // The log entry of a listed ballot, for whoever has its code. This is the only way in which a secret
     // choice returns to a client, and it is encrypted if the request was.
     std::optional<entry> decrypted_ballot(const std::string& item, round_number round, const std::string& code) const;
 

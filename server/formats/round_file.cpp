@@ -174,6 +174,8 @@ std::variant<written_file, export_refusal> write_round(
     if (!holds_form(format, traits_of(vote->plan.method)->ballot)) return wrong_format(vote->plan, format);
     if (round->status != item_status::closed || round->is_opening())
         return export_refusal{not_closed, "round " + std::to_string(round->number) + " is not closed"};
+    if (round->was_annulled_unread)
+        return export_refusal{withheld, "this secret round was annulled while open, so its ballots were never opened"};
     if (round->withheld_under != 0)
         return export_refusal{withheld,
             "this secret vote had fewer than " + std::to_string(round->withheld_under) +

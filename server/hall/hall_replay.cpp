@@ -28,7 +28,7 @@ problem unreadable_keys(const std::string& code) {
 // The room must not be running. Nothing if the next start has to replay it.
 std::optional<workshop_summary> summary_if_finished(room_host& host, const prepared& agenda) {
     const workshop& state = host.replaying().state();
-    if (!is_finished(state) || !host.replaying().round_keys().empty()) return std::nullopt;
+    if (!is_finished(state) || host.replaying().has_sealed_work()) return std::nullopt;
     return workshop_summary{state.last(), room_host::label_of(state), agenda.digest(),
         std::make_shared<const project_lists>(project_lists_of(state))};
 }

@@ -35,6 +35,7 @@ inline std::shared_ptr<const keyed_event> keyed(event what) {
     if (one == nullptr) return std::make_shared<const keyed_event>(std::move(what));
     act same;
     same.id = "opened/" + one->item + "/" + std::to_string(one->round) + "/" + std::to_string(one->place);
+    if (one->close != 0) same.id += "/" + std::to_string(one->close);
     return std::make_shared<const keyed_event>(std::move(what), once_of(same));
 }
 

@@ -1,8 +1,22 @@
 #include <sawt/group_order.hpp>
 
 #include <algorithm>
+#include <tuple>
 
 namespace sawt {
+
+void merge_small_groups(std::span<group_size> groups, std::uint64_t limit) {
+    std::uint64_t merged_ballots = 0;
+    for (group_size& one : groups) {
+        one.is_merged = one.is_merged || one.ballots < limit;
+        if (one.is_merged) merged_ballots += one.ballots;
+    }
+    if (merged_ballots == 0 || merged_ballots >= limit) return;
+    // Any other group has enough ballots by itself.
+    const auto next = std::ranges::min_element(
+        groups, {}, [](const group_size& one) { return std::tuple(one.is_merged, !one.joins_first, one.ballots); });
+    next->is_merged = true;
+}
 
 bool group_order::is_open() const {
     return std::all_of(places_.begin(), places_.end(), [this](const place& one) { return one.gathered < limit; });
@@ -31,6 +45,15 @@ std::vector<bool> group_order::together(
     std::span<const std::string> groups, std::span<const std::uint64_t> told) const {
     std::vector<bool> merge(groups.size(), false);
     if (limit <= 1) return merge;
+    if (merged_in_list_) {
+        std::vector<group_size> sizes;
+        sizes.reserve(groups.size());
+        for (std::size_t i = 0; i < groups.size(); ++i)
+            sizes.push_back({told[i], std::ranges::count(*merged_in_list_, groups[i]) > 0});
+        merge_small_groups(sizes, limit);
+        std::ranges::transform(sizes, merge.begin(), &group_size::is_merged);
+        return merge;
+    }
 
     struct wanted {
         std::size_t group;

@@ -131,7 +131,8 @@ std::vector<act> admission::leaving_out(const event& lock) {
     const auto* done = std::get_if<act>(&lock);
     if (done == nullptr || done->what != deed::lock || !done->since || state_.has_cards()) return all;
     for (const auto& it : state_.items()) {
-        if (it->rounds.empty() || !it->now().is_sealed || it->now().status != item_status::open) continue;
+        if (it->plan.ballots != secrecy::secret || it->rounds.empty()) continue;
+        if (!it->now().is_sealed || it->now().status != item_status::open) continue;
         act late = without_newcomers(*it, it->now(), *done->since);
         if (log_.is_shared()) locked_out_[{{late.item, *late.round}, *done->since}] = late.without;
         if (!late.without.empty()) all.push_back(std::move(late));

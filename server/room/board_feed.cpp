@@ -33,7 +33,7 @@ void board_feed::tick(std::int64_t now_ms) {
 void board_feed::update(const core::round_id& id, open_board& board, std::int64_t now_ms) {
     const item_state* it = state_.find(id.first);
     const vote_round* round = it == nullptr ? nullptr : it->round(id.second);
-    if (round == nullptr) return;
+    if (round == nullptr || (round->is_unread() && pool_.shows_only_turnout(*it, *round, false))) return;
     std::vector<member_id> current, fresh;
     for (auto& [reader, has_board] : board.readers) {
         const bool may_see = disclosure::sees_board(members_.find(reader)->audience(), *it, *round);
@@ -41,7 +41,7 @@ void board_feed::update(const core::round_id& id, open_board& board, std::int64_
         has_board = may_see;
     }
     if (fresh.empty() && (current.empty() || board.entry == state_.last())) return;
-    disclosure::idea_board now = disclosure::idea_board_of(it->plan, *round);
+    disclosure::idea_board now = disclosure::idea_board_of(it->plan, *round, pool_.open_box(it));
     const auto send = [&](const std::vector<member_id>& readers, const disclosure::idea_board* before) {
         if (readers.empty()) return;
         const std::string text = core::board_frame(id.first, id.second, state_.last(), now, before);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "server/disclosure/idea_board.hpp"
+#include "server/room/ballot_pool.hpp"
 #include "server/room/member_registry.hpp"
 
 #include <map>
@@ -26,8 +27,8 @@ private:
 
 class board_feed {
 public:
-    board_feed(const workshop& state, member_registry& members, room_port& out)
-        : state_(state), members_(members), out_(out) {}
+    board_feed(const workshop& state, ballot_pool& pool, member_registry& members, room_port& out)
+        : state_(state), pool_(pool), members_(members), out_(out) {}
 
     // Replaces the member's subscription. A tick sends the whole board, as soon as the member may see it.
     void subscribe(member_id id, const member& who, const core::board_subscription& wanted);
@@ -48,6 +49,7 @@ private:
     void update(const core::round_id& id, open_board& board, std::int64_t now_ms);
 
     const workshop& state_;
+    ballot_pool& pool_;
     member_registry& members_;
     room_port& out_;
     std::map<core::round_id, open_board> boards_;

@@ -5,6 +5,7 @@
 #include "server/record/state/command_table.hpp"
 
 #include <algorithm>
+#include <cstdlib>
 #include <utility>
 
 namespace sawt::room {
@@ -26,7 +27,31 @@ std::int64_t phone_room_ms(std::uint64_t connected, bool is_calm) {
 
 }  // namespace
 
+void broadcaster::tell_with_list(const act& closing, const applied& did, std::int64_t now_ms) {
+    tell_postponed(now_ms);
+    postponed_ = {closing, did, now_ms};
+}
+
+void broadcaster::tell_postponed(std::int64_t now_ms) {
+    if (const auto close = std::exchange(postponed_, std::nullopt)) broadcast_change(close->what, close->did, now_ms);
+}
+
 void broadcaster::tell_change(const event& what, const applied& did, std::int64_t now_ms) {
+    const auto* last = did.opened ? std::get_if<ballot_opened>(&what) : nullptr;
+    // The round that has changed may be neither the current one, nor the one that stands, nor on the stage.
+    if (last != nullptr) moved_.emplace(last->item, last->round);
+    if (last == nullptr || !postponed_ || postponed_->did.items.front() != last->item) {
+        tell_postponed(now_ms);
+        return broadcast_change(what, did, now_ms);
+    }
+    applied& close = postponed_->did;
+    for (const std::string& item : did.items)
+        if (std::ranges::count(close.items, item) == 0) close.items.push_back(item);
+    if (did.runoff_changed) close.runoff_changed = did.runoff_changed;
+    tell_postponed(now_ms);
+}
+
+void broadcaster::broadcast_change(const event& what, const applied& did, std::int64_t now_ms) {
     if (std::exchange(pictured_, state_.stage().pictured) != state_.stage().pictured) members_.here().shown_ms = now_ms;
     for (const role to : all_roles)
         out_.broadcast(to, "",
@@ -48,9 +73,6 @@ void broadcaster::tell_change(const event& what, const applied& did, std::int64_
     rooms_told_[static_cast<std::size_t>(role::voter)].next_ms = 0;  // it may be about another vote now
     room_moved_ = true;
     const auto* done = std::get_if<act>(&what);
-    // The round that has changed may be neither the current one, nor the one that stands, nor on the stage.
-    if (const auto* last = std::get_if<ballot_opened>(&what); last != nullptr && did.opened)
-        moved_.emplace(last->item, last->round);
     if (did.done && properties_of(*did.done).has(command_flag::resends_tally) && done->round)
         moved_.emplace(done->item, *done->round);
     if (did.done == deed::annul && done->then == "replace")
@@ -77,7 +99,7 @@ bool broadcaster::has_moved(const std::string& item, round_number round) {
 void broadcaster::tell_tally(const std::string& item, round_number number, bool view_changed) {
     const item_state* it = state_.find(item);
     const vote_round* round = it == nullptr ? nullptr : it->round(number);
-    if (round == nullptr) return;
+    if (round == nullptr || (postponed_ && postponed_->did.items.front() == item)) return;
     if (is_by_tables(it->plan)) tell_projects(item, number);
     const bool frozen = disclosure::is_frozen(state_, *it, *round);
     const auto shown = disclosure::sees_results(disclosure::audience::voter, *it, *round)
@@ -194,6 +216,8 @@ void broadcaster::note_full(core::full_house found, std::int64_t now_ms) {
 }
 
 void broadcaster::tick(std::int64_t now_ms) {
+    constexpr std::int64_t list_wait_ms = 1000;
+    if (postponed_ && std::abs(now_ms - postponed_->since_ms) >= list_wait_ms) tell_postponed(now_ms);
     newest_moved_ = {};
     for (const count_key& due : counts_.counts_due(now_ms)) moved_.emplace(due.item, due.round);
     for (const auto& [item, round] : std::exchange(moved_, {})) tell_tally(item, round, false);

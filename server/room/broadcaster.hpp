@@ -28,6 +28,10 @@ public:
     void tell_change(const event& what, const applied& did, std::int64_t now_ms);
     void note_entry(const event& what, const applied& did, std::int64_t now_ms);
 
+    // For a command that closed a round whose list follows. Screens learn of it together with the result, so that no
+    // chart disappears in between, unless the list takes long.
+    void tell_with_list(const act& closing, const applied& did, std::int64_t now_ms);
+
     void tell_tally(const std::string& item, round_number round, bool view_changed);
     void tell_room(std::int64_t now_ms, bool at_once);
 
@@ -41,6 +45,8 @@ public:
 
 private:
     core::visible_workshop visible_to(core::role to) const { return {state_, core::audience_of(to)}; }
+    void broadcast_change(const event& what, const applied& did, std::int64_t now_ms);
+    void tell_postponed(std::int64_t now_ms);
     bool has_moved(const std::string& item, round_number round);
     void note_attendance();
     void tell_plan();
@@ -62,6 +68,13 @@ private:
     bool room_moved_ = false;
     std::array<std::uint64_t, 8> attendance_noted_{};  // what the attendance of an unclosed round depends on
     entry_number planned_ = 0;                         // the entry that the plan was told at last
+
+    struct postponed_close {
+        event what;
+        applied did;
+        std::int64_t since_ms = 0;
+    };
+    std::optional<postponed_close> postponed_;
 
     // What each role was told of the room, when it may be told again, and when its next sign of life is due.
     struct told_room {

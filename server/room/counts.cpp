@@ -10,7 +10,8 @@ namespace sawt::room {
 counts::moment counts::now(const vote_round& round, bool frozen) const {
     if (frozen) return {0, false, of_.frozen()};
     const turnout cast = round.box->cast();
-    return {cast.ballots + cast.superseded, round.status == item_status::closed, nullptr};
+    const std::uint64_t unread = round.is_unread() ? round.sealed.size() : 0;
+    return {cast.ballots + cast.superseded + unread, round.status == item_status::closed, nullptr};
 }
 
 bool counts::is_heavy(const item_state& it, const vote_round& round) const {
@@ -79,6 +80,7 @@ std::shared_ptr<const disclosure::shown_result> counts::find_now(const item_stat
 }
 
 bool counts::is_current(const item_state& it, const vote_round& round) const {
+    if (round.is_opening()) return false;
     if (!is_heavy(it, round) || pool_.shows_only_turnout(it, round, false)) return true;
     const auto found = known_.find({it.plan.id, round.number, false});
     return found != known_.end() && found->second.shown != nullptr && found->second.as_of == now(round, false);
@@ -99,13 +101,13 @@ void counts::count_here(known& of, const item_state& it, const vote_round& round
     of.as_of = now(round, frozen);
     round_result counted;
     of.held = {};
-    if (frozen || has_pool(it.plan, round)) {
-        const ballot_pool::released seen = pool_.release(it, round, frozen);
+    // Without a copy, which is costly for written answers.
+    if (frozen || is_open_and_anonymous(it.plan, round)) {
+        const ballot_pool::released seen = frozen ? pool_.release(it, round, true) : pool_.peek(it);
         of.held = {seen.held, seen.needs};
         counted = count(*seen.votes);
     } else {
-        counted = of_.count(it, round);  // without a copy, which is costly for written answers
-        if (is_open_and_anonymous(it.plan, round)) counted.groups.clear();
+        counted = of_.count(it, round);
     }
     show(of, it, round, std::make_shared<const round_result>(std::move(counted)));
     of.slow = out_.stopwatch_us() - began > slow_us;

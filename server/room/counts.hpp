@@ -37,7 +37,7 @@ public:
     // before its next count grows likewise, so that few receipts ever wait for it.
     static constexpr std::int64_t unpaused_terms_max = 1000, terms_per_pause_ms = 10, pause_ms_max = 5000;
 
-    counts(const workshop& of, const ballot_pool& pool, room_port& out) : of_(of), pool_(pool), out_(out) {}
+    counts(const workshop& of, ballot_pool& pool, room_port& out) : of_(of), pool_(pool), out_(out) {}
 
     // The ballots that the pool has released. Null while nothing has been counted yet, or only the turnout is shown.
     std::shared_ptr<const disclosure::shown_result> find(const item_state& it, const vote_round& round, bool frozen);
@@ -103,7 +103,7 @@ private:
     void count_here(known& of, const item_state& it, const vote_round& round, bool frozen);
 
     const workshop& of_;
-    const ballot_pool& pool_;
+    ballot_pool& pool_;
     room_port& out_;
     std::map<count_key, known> known_;
     std::int64_t now_ms_ = 0;

@@ -478,7 +478,8 @@ void member_registry::tell_other_phones(const present& here, const flight& cast,
     for (const member_id id : here.sockets) {
         if (id == cast.by || members_.at(id).polls) continue;  // whose next welcome says it
         const core::visible_voter own({state_, members_.at(id).audience()});
-        const std::string newest = core::newest_ballot(own, did.counted_item, voter_in(members_.at(id), it->plan));
+        const std::string newest =
+            core::newest_ballot(own, did.counted_item, voter_in(members_.at(id), it->plan), &keys_);
         if (!newest.empty()) out_.reply(id, core::changed_ballot_frame(did.counted_item, leaf, newest));
     }
 }

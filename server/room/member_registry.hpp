@@ -10,9 +10,9 @@ namespace sawt::room {
 
 class member_registry {
 public:
-    member_registry(
-        const workshop& state, const core::identity& who_is_who, const pending_writes& pending, room_port& out)
-        : state_(state), who_is_who_(who_is_who), pending_(pending), out_(out) {}
+    member_registry(const workshop& state, const core::identity& who_is_who, const core::round_keys& keys,
+        const pending_writes& pending, room_port& out)
+        : state_(state), who_is_who_(who_is_who), keys_(keys), pending_(pending), out_(out) {}
 
     // Registers an admitted hello, in place of an earlier one on that socket. `shown` is its token, or "".
     member& enter(member_id from, const core::hello& says, const std::string& shown, bool is_tablet,
@@ -93,6 +93,7 @@ private:
 
     const workshop& state_;
     const core::identity& who_is_who_;
+    const core::round_keys& keys_;
     const pending_writes& pending_;
     room_port& out_;
     std::unordered_map<member_id, member, key_hash> members_;

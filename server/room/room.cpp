@@ -149,9 +149,8 @@ void room::take_cast(member_id id, member& who, core::cast asked, std::int64_t n
     // Who changes their mind a thousand times is asked for patience: the phone sends its last choice again by itself.
     if (who.waiting > waiting_max || !changes_.take(who.participant, now_ms))
         return members_.refuse(id, ballot->what(), {reason::too_busy, "", {}});
-    // Of a secret ballot the log tells the minute its round was opened in.
+    if (is_sealed) return secrets_.propose_sealed(id, who.participant, ballot, whole_minute(now_ms / 1000));
     const bool is_secret = it != nullptr && it->plan.ballots == secrecy::secret;
-    if (is_sealed) return secrets_.propose_sealed(id, who.participant, ballot);
     flight& proposed =
         pending_.propose(logged ? logged : ballot, id, is_secret ? it->now().opened_at : whole_minute(now_ms / 1000));
     proposed.caster = who.participant;
@@ -179,10 +178,13 @@ void room::take_act(member_id id, member& who, const core::act_request& asked, s
     if (answer_if_known(id, question)) return;
     if (log_.is_paused()) return members_.refuse(id, asked.what, {reason::not_saving, "", {}});
     // Seconds are rounded up: a countdown of one second must not end after a tenth of it.
-    auto decided = core::decide(state_, {who.as, "", ""},
-        who.as == role::facilitator ? admission_.with_newcomers(asked) : asked, (now_ms + 999) / 1000, out_.random());
+    auto decided =
+        core::decide(state_, {who.as, "", ""}, who.as == role::facilitator ? admission_.with_newcomers(asked) : asked,
+            (now_ms + 999) / 1000, out_.random(), pool_.open_box(state_.find(asked.what.item)));
     if (const auto* why = std::get_if<refusal>(&decided)) return members_.refuse(id, question->what(), *why);
     if (who.waiting > waiting_max) return members_.refuse(id, question->what(), {reason::too_busy, "", {}});
+    if (const auto why = secrets_.check_key(std::get<event>(decided)))
+        return members_.refuse(id, question->what(), *why);
     if (secrets_.awaits_key(std::get<event>(decided), id, asked)) return;
     if (!secrets_.seal_papers(std::get<act>(std::get<event>(decided))))
         return members_.refuse(id, question->what(), {reason::not_saving, "", {}});
@@ -212,7 +214,6 @@ void room::apply(const flight& what, const log::placed& place, std::int64_t now_
     const bool had_cards = state_.has_cards();
     const std::vector<act> late = admission_.leaving_out(place.what->what());
     const entry_number before = standing_before(place.what->what());
-    pool_.before(place.what->what());
     applied did = state_.apply(place.at.number, place.time, *place.what, place.at.leaf);
     pool_.after(place.what->what(), did);
     secrets_.note_opening(did);
@@ -235,7 +236,10 @@ void room::apply(const flight& what, const log::placed& place, std::int64_t now_
     if (done != nullptr && !done->is_from_voter() && !did.refused && did.repeats == 0) questions_.note_command(*done);
     // The state is told to everyone before the one who caused it gets the receipt, so a page never has the receipt of a
     // change it has not seen.
-    if (did.done || did.opened) broadcaster_.tell_change(place.what->what(), did, now_ms);
+    if (round_awaiting_list(state_, did) != nullptr)
+        broadcaster_.tell_with_list(*done, did, now_ms);
+    else if (did.done || did.opened)
+        broadcaster_.tell_change(place.what->what(), did, now_ms);
     if (has_effect(did, command_flag::changes_admission) || state_.has_cards() != had_cards) turn_lock(now_ms);
     if (const auto* came = std::get_if<participant_joined>(&place.what->what());
         came != nullptr && state_.has_cards() && (came->card != 0 || did.refused))

@@ -96,9 +96,12 @@ public:
     std::string present_here();
     void present_elsewhere(const std::vector<std::string>& nodes);
 
-    // The keys of secret rounds as they are stored, after the entries of the same moment.
-    const std::map<core::round_id, core::sealing_key>& round_keys() const { return secrets_.keys(); }
-    void take_round_keys(std::map<core::round_id, core::sealing_key> stored) { secrets_.take_keys(std::move(stored)); }
+    // The keys of sealed rounds as they are stored, after the entries of the same moment.
+    const core::round_keys& round_keys() const { return round_keys_; }
+    void take_round_keys(core::round_keys stored);
+
+    // Whether a list is still to be written, or a key to be destroyed.
+    bool has_sealed_work() const { return !secrets_.idle(); }
 
     // Whether the key that keep_key was asked for is on the disk, or gone from it.
     void key_kept(const core::round_id& of, bool done, std::int64_t now_ms);
@@ -172,7 +175,8 @@ private:
     workshop state_;
     log_watch log_;
     entry_number last_act_ = 0;
-    ballot_pool pool_{state_, who_is_who_};
+    core::round_keys round_keys_ = who_is_who_.take_rounds();
+    ballot_pool pool_{state_, who_is_who_, round_keys_};
     counts counts_{state_, pool_, out_};
     const disclosure::result_finder find_results_ = [this](const item_state& it, const vote_round& round,
                                                         disclosure::picture which) {
@@ -182,13 +186,13 @@ private:
 
     // Each of these uses only those before it.
     pending_writes pending_{state_, out_};
-    member_registry members_{state_, who_is_who_, pending_, out_};
+    member_registry members_{state_, who_is_who_, round_keys_, pending_, out_};
     admission admission_{state_, who_is_who_, log_, pending_, members_};
     card_claims claims_{state_, who_is_who_, log_, pending_, members_};
     question_feed questions_{state_, who_is_who_, members_, out_};
-    board_feed boards_{state_, members_, out_};
+    board_feed boards_{state_, pool_, members_, out_};
     paced_rounds sorted_{1000};  // whose tallies lack the newest sorting
-    secret_rounds secrets_{state_, who_is_who_, pending_, members_, out_};
+    secret_rounds secrets_{state_, who_is_who_, round_keys_, pending_, members_, out_};
     broadcaster broadcaster_{state_, counts_, find_results_, members_, admission_.arrived(), out_};
 
     // At the entry of a ballot that counts no more: the entry in its place, and its minute since 1970. Else zeros.

@@ -10,7 +10,6 @@ namespace sawt::room {
 
 applied room::replay(const entry& what, const hash& leaf) {
     const entry_number before = standing_before(what.what);
-    pool_.before(what.what);
     applied did = state_.apply(what, leaf);
     pool_.after(what.what, did);
     if (did.done == deed::reset) admission_.arrived() = {};
@@ -68,6 +67,16 @@ void room::key_kept(const core::round_id& of, bool done, std::int64_t now_ms) {
     if (done) log_.answered();
     note_saving(now_ms);
     take_deferred(now_ms);
+}
+
+// The results of rounds that another node opened have waited for their keys.
+void room::take_round_keys(core::round_keys stored) {
+    for (const auto& [round, key] : stored)
+        if (!round_keys_.contains(round)) {
+            welcomes_.after_count();
+            broadcaster_.note_tally(round.first, round.second);
+        }
+    round_keys_ = std::move(stored);
 }
 
 void room::confirmed(std::int64_t as_of_ms, std::int64_t now_ms) {
@@ -130,9 +139,11 @@ void room::present_elsewhere(const std::vector<std::string>& nodes) {
 // are of one voter.
 entry_number room::standing_before(const event& what) const {
     const auto* cast = std::get_if<ballot_cast>(&what);
-    const item_state* it = cast == nullptr ? nullptr : state_.find(cast->item);
+    const auto* sealed = std::get_if<ballot_sealed>(&what);
+    if (cast == nullptr && sealed == nullptr) return 0;
+    const item_state* it = state_.find(cast != nullptr ? cast->item : sealed->item);
     if (it == nullptr || it->rounds.empty() || it->plan.ballots == secrecy::secret) return 0;
-    const auto kept = it->now().ballots.find(cast->voter);
+    const auto kept = it->now().by_voter().find(cast != nullptr ? cast->voter : sealed->voter);
     return kept ? kept->entry : 0;
 }
 

@@ -181,6 +181,7 @@ core::guest room::voter_as_guest(member& who, const core::wishes& wants) {
         guest.card_problem = reason::card_revoked;  // if it needs a card, it has had one
     guest.on_tablet = who.on_tablet;
     guest.is_remote = who.is_remote;
+    guest.keys = &round_keys_;
     const core::visible_workshop visible = visible_to(who.audience());
     const core::visible_voter own(visible);
     for (const auto& state : state_.items()) {

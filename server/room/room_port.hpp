@@ -18,7 +18,7 @@ public:
     // Wants a place in the log; it comes back by follow(), or not_saved() is called.
     virtual void append(log::proposal what) = 0;
 
-    // Keeps the key of a secret vote's round with the workshop's secrets, or destroys it there. Answered by key_kept().
+    // Keeps the key of a sealed round with the workshop's secrets, or destroys it there. Answered by key_kept().
     virtual void keep_key(const core::round_id& of, const std::optional<core::sealing_key>& key) = 0;
 
     // Delivers the welcome and, from then on, everything broadcast to that role.

@@ -1,5 +1,7 @@
 #include "server/room/secret_rounds.hpp"
 
+#include "server/record/state/sealed_rounds.hpp"
+
 #include <algorithm>
 
 namespace sawt::room {
@@ -17,6 +19,12 @@ const vote_round& last_closed_round(const item_state& it) {
 
 }  // namespace
 
+const vote_round* round_awaiting_list(const workshop& state, const applied& did) {
+    if (did.done != deed::close && did.done != deed::annul) return nullptr;
+    const vote_round& closed = last_closed_round(*state.find(did.items.front()));
+    return closed.is_opening() ? &closed : nullptr;
+}
+
 // In the log a sealed ballot has no id, so a repeat is known by what stands for it.
 std::shared_ptr<const keyed_event> secret_rounds::asked_as(event ballot, bool is_sealed) const {
     if (!is_sealed) return std::make_shared<const keyed_event>(std::move(ballot));
@@ -29,15 +37,19 @@ std::shared_ptr<const keyed_event> secret_rounds::asked_as(event ballot, bool is
 }
 
 void secret_rounds::propose_sealed(
-    member_id who, const core::pseudonym& caster, const std::shared_ptr<const keyed_event>& ballot) {
+    member_id who, const core::pseudonym& caster, const std::shared_ptr<const keyed_event>& ballot, utc_seconds now) {
     const auto& cast = std::get<ballot_cast>(ballot->what());
     std::string once = who_is_who_.once(cast.voter, cast.id);
     const item_state& it = *state_.find(cast.item);
     const auto key = keys_.find({cast.item, cast.round});
     if (key == keys_.end()) return members_.refuse(who, ballot->what(), {reason::not_saving, "", {}});
     const core::sealing_nonce nonce = new_nonce();
-    flight& sealed = pending_.propose(
-        log::keyed(core::seal(it.plan, cast, std::move(once), key->second, nonce)), who, it.now().opened_at);
+    // Of a secret ballot the log tells the minute its round was opened in.
+    const utc_seconds at = it.plan.ballots == secrecy::secret ? it.now().opened_at : now;
+    flight& sealed =
+        pending_.propose(std::make_shared<const keyed_event>(
+                             core::seal(it.plan, cast, std::move(once), key->second, nonce), ballot->once()),
+            who, at);
     sealed.asked = ballot;
     sealed.caster = caster;
 }
@@ -67,7 +79,16 @@ bool secret_rounds::seal_papers(act& command) {
     return true;
 }
 
-// A secret round opens once its key is on the disk, so that what is acknowledged can be read after any crash. Until
+std::optional<refusal> secret_rounds::check_key(const event& decided) const {
+    const auto* done = std::get_if<act>(&decided);
+    if (done == nullptr || done->what != deed::open) return std::nullopt;
+    const vote_round& round = state_.find(done->item)->now();
+    if (!round.is_sealed || round.status != item_status::closed || keys_.contains({done->item, round.number}))
+        return std::nullopt;
+    return refuse_reopening_without_key();
+}
+
+// A sealed round opens once its key is on the disk, so that what is acknowledged can be read after any crash. Until
 // then the act waits, and those behind it.
 bool secret_rounds::awaits_key(const event& decided, member_id who, const core::act_request& asked) {
     const auto* done = std::get_if<act>(&decided);
@@ -110,7 +131,7 @@ bool secret_rounds::key_kept(const core::round_id& of, bool done, std::int64_t n
 void secret_rounds::note_landed(const flight& landed) {
     const auto* one = landed.is_own ? std::get_if<ballot_opened>(&landed.what->what()) : nullptr;
     const auto round = one == nullptr ? openings_.end() : openings_.find({one->item, one->round});
-    if (round != openings_.end()) --round->second.flying;
+    if (round != openings_.end() && round->second.close == one->close) --round->second.flying;
 }
 
 // What a closed round has sealed is to be opened, also where it was closed before a restart.
@@ -119,13 +140,11 @@ void secret_rounds::note_opening(const applied& did) {
         std::erase_if(openings_, [this](const auto& one) {
             return !one.second.closed_by && !state_.find(one.first.first)->round(one.first.second)->is_opening();
         });
-    if (did.done != deed::close && did.done != deed::annul) return;
-    const item_state& it = *state_.find(did.items.front());
-    if (const vote_round& closed = last_closed_round(it); closed.is_opening())
-        openings_.try_emplace({it.plan.id, closed.number});
+    if (const vote_round* closed = round_awaiting_list(state_, did))
+        openings_.try_emplace({did.items.front(), closed->number}, opening{closed->list_close()});
 }
 
-// Whether the answer waits: who closes a secret vote is told so when it has its result.
+// Whether the answer waits: who closes a sealed round is told so when it has its result.
 bool secret_rounds::opens_by(const flight& what, const log::place& at, const applied& did, std::int64_t now_ms) {
     if (const auto* one = std::get_if<ballot_opened>(&what.what->what())) has_landed(*one, now_ms);
     if (did.done != deed::close && did.done != deed::annul) return false;
@@ -140,11 +159,10 @@ bool secret_rounds::opens_by(const flight& what, const log::place& at, const app
 
 void secret_rounds::open_more(std::int64_t now_ms) {
     for (auto& [id, one] : openings_) {
-        const auto key = keys_.find(id);
-        if (one.flying > 0 || now_ms < one.again_ms || key == keys_.end()) continue;
+        if (one.flying > 0 || now_ms < one.again_ms || !keys_.contains(id)) continue;
         const item_state& it = *state_.find(id.first);
         const vote_round& round = *it.round(id.second);
-        if (one.all.empty()) one.all = core::unseal(it, round, key->second);
+        if (one.all.empty()) one.all = core::unseal(it, round, keys_);
         for (std::size_t next = round.ballots.size(); next < one.all.size() && one.flying < opened_at_once; ++next) {
             ++one.flying;
             pending_.propose(log::keyed(one.all[next]), {}, round.closed_at);
@@ -170,12 +188,10 @@ void secret_rounds::has_landed(const ballot_opened& ballot, std::int64_t now_ms)
     drop_keys(now_ms);
 }
 
-// Of a round that has its result, or will never have one.
 bool secret_rounds::is_spare(const core::round_id& key) const {
     const item_state* it = state_.find(key.first);
     const vote_round* round = it == nullptr ? nullptr : it->round(key.second);
-    return !dropped_.contains(key) &&
-        (round == nullptr || (round->status == item_status::closed && !round->is_opening()));
+    return !dropped_.contains(key) && (round == nullptr || !round->needs_key());
 }
 
 // From then on nobody can find out whose ballot was whose.

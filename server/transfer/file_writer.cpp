@@ -22,17 +22,19 @@ namespace {
 
 bool has_unfinished_secret_vote(const workshop& state) {
     return std::ranges::any_of(state.items(), [](const auto& item) {
-        return std::ranges::any_of(item->rounds, [](const vote_round& round) {
-            return round.is_opening() || (round.is_sealed && round.status == item_status::open);
-        });
+        return item->plan.ballots == secrecy::secret && std::ranges::any_of(item->rounds, &vote_round::is_unread);
     });
 }
 
-// A round's key is destroyed a moment after its last ballot is decrypted, and must not outlive that in a file.
-std::string without_round_keys(const std::string& stored, const core::workshop_keys& keys) {
-    std::string secrets = stored;
-    for (const auto& [round, key] : keys.rounds) secrets = core::without_round_key(secrets, round, key);
-    return secrets;
+// An anonymous round moves with its key, so that it can go on or be reopened. A secret round's key must never outlive
+// its destruction in a file.
+std::string with_anonymous_keys(const std::string& stored, core::round_keys keys, const workshop& state) {
+    std::erase_if(keys, [&](const auto& key) {
+        const item_state* it = state.find(key.first.first);
+        const vote_round* round = it == nullptr ? nullptr : it->round(key.first.second);
+        return round == nullptr || it->plan.ballots == secrecy::secret || !round->is_sealed || !round->needs_key();
+    });
+    return core::with_round_keys(stored, std::move(keys));
 }
 
 class file_builder {
@@ -63,7 +65,8 @@ public:
         const auto keys = core::read_keys(roster->secrets);
         if (!keys) return make_error_code(boost::system::errc::illegal_byte_sequence);
         add(secrets_member,
-            without_revocation(core::with_portable_metadata(without_round_keys(roster->secrets, *keys))));
+            without_revocation(
+                core::with_portable_metadata(with_anonymous_keys(roster->secrets, keys->rounds, state_))));
         if (const std::optional<std::string>& bytes = roster->bytes; bytes) add(roster_member, *bytes);
         return add_images([](const std::string&) { return true; });
     }

@@ -151,6 +151,11 @@ import_answer continue_workshop(
         result = {import_outcome::updated, work.code, work.after, work.secrets != stored->secrets};
         if (!takes_content && !result.has_new_keys)
             return import_result{import_outcome::unchanged, work.code, work.after};
+        if (takes_content) {
+            core::round_keys rounds = theirs->rounds;
+            rounds.insert(own->rounds.begin(), own->rounds.end());  // the room destroys those that are spare
+            work.secrets = core::with_round_keys(work.secrets, std::move(rounds));
+        }
         if (takes_roster) work.secrets = with_roster_of(work.secrets, file.secrets);
         const auto present = log::list_images(into, state.code());
         if (!present) return storage_problem(present.error());

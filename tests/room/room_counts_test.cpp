@@ -213,7 +213,7 @@ TEST_CASE("after a start even the first count of a heavy round is made elsewhere
     REQUIRE(b.elsewhere.size() == 1);
     CHECK(json::parse(b.hall.results(true))["counting"] == true);
     b.count_all();
-    CHECK(b.last(desk, "tally")["result"]["scores"]["a"] == 16 - room::ballot_pool::held_min);
+    CHECK(b.last(desk, "tally")["result"]["scores"]["a"] == 16 - room::released_ballots::held_min);
     CHECK_FALSE(json::parse(b.hall.results(true)).contains("counting"));
 }
 

@@ -104,7 +104,7 @@ TEST_CASE("phones get no tally before the reveal; each tick brings one at most")
     b.pass(1000);
     CHECK(b.got(phones[0], "tally").empty());
     REQUIRE(b.got(desk, "tally").size() == 1);
-    CHECK(b.last(desk, "tally")["result"]["scores"]["a"] == 20 - room::ballot_pool::held_min);
+    CHECK(b.last(desk, "tally")["result"]["scores"]["a"] == 20 - room::released_ballots::held_min);
     CHECK(b.last(phones[0], "room")["voted"] == 20);
     b.acts(desk, "reveal-1", R"("do":"reveal","item":"priorities")");
     b.flush();

@@ -154,12 +154,15 @@ void log_table::read_opened(const ballot_opened& one, log_row& into) const {
     into.item = one.item;
     into.round = one.round;
     into.ballot_id = one.code;
+    into.group = one.group;
     if (!into.state.empty()) return;
+    const vote_round& round = *of_.state().find(one.item)->round(one.round);
     const item& plan = worded_in(*of_.state().find(one.item), one.round);
     const reading read = read_as_written(plan, one.ballot);
     into.state = read.is == standing::blank ? "abstained" : read.is == standing::invalid ? "invalid" : "counted";
-    if (of_.state().find(one.item)->round(one.round)->is_mistyped(one.ballot)) into.state = "invalid";
-    if (of_.state().find(one.item)->round(one.round)->is_spoiled(one.ballot)) into.state = "spoiled";
+    if (round.is_mistyped(one.ballot)) into.state = "invalid";
+    if (round.is_spoiled(one.ballot)) into.state = "spoiled";
+    if (round.status != item_status::closed || one.close != round.list_close()) into.state = "superseded";  // reopened
     tell_choices(plan, read, into);
 }
 
@@ -190,7 +193,7 @@ void log_table::read_hands(const act& done, log_row& into) const {
     into.numbers.front()[static_cast<std::size_t>(meant - options.begin())] = count;
 }
 
-// The papers of a secret vote get their rows when they are decrypted, like its other ballots.
+// The papers of a sealed round get their rows when they are decrypted, like its other ballots.
 void log_table::read_papers(const act& command, log_row& into) const {
     into.channel = "paper";
     into.voter = command.pile;

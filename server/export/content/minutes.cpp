@@ -87,13 +87,15 @@ decision decision_of(const chronicle& of, const item_state& it, const vote_round
     told.rounds = static_cast<round_number>(it.rounds.size());
     told.stands = it.standing() == &round;
     told.speaks = &disclosure::reported_round(it) == &round;
-    told.status = round.status;
+    told.status = round.is_opening() && round.annulled.empty() ? item_status::open : round.status;
+    told.is_unread = round.is_unread() || round.withheld_under > 0;
+    told.has_receipt_codes = disclosure::lists_receipt_codes(it.plan, round);
     told.revealed = round.revealed;
     told.is_announced = round.is_announced;
     if (const auto opened = std::ranges::find(of.steps(), round.opened, &step::entry); opened != of.steps().end())
         told.opened = *opened;
     if (const step* closed = closing_step(of, it.plan.id, round.number);
-        closed != nullptr && round.status == item_status::closed)
+        closed != nullptr && told.status == item_status::closed)
         told.closed = *closed;
     told.role = role_of(of.state(), it);
     told.notices = notices_of(of.state(), it, round, notice_audience::documents);
@@ -113,8 +115,8 @@ decision decision_of(const chronicle& of, const item_state& it, const vote_round
     told.decided = verdict_on(it.plan, round, counted);
     told.sheet = sheet_of(it.plan,
         round.stacks.all().empty() ? told.result : to_json(merged.total, merged.cast, round.box->entitled(), {}),
-        told.decided, round.status, name_all);
-    told.chart = chart_model_of(it.plan, told.result, told.decided, round.status, told.sheet);
+        told.decided, told.status, name_all);
+    told.chart = chart_model_of(it.plan, told.result, told.decided, told.status, told.sheet);
     told.groups = cuts_of(it.plan, shown.groups);
     told.by_name = named_ballots(of, it, round);
     for (shown_topic& topic : shown_topics(it.plan, round, counted.total)) {

@@ -98,6 +98,8 @@ struct decision {
     std::vector<decision> earlier_motions;
 
     std::uint64_t abstaining_hands = 0;  // among `by_channel.hands`
+    bool is_unread = false;              // its ballots are sealed, so only their number is known
+    bool has_receipt_codes = false;      // in the vote log
 
     bool is_void() const { return is_annulled; }
     bool is_void(std::string_view option) const { return struck_options.contains(option); }

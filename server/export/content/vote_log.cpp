@@ -1,6 +1,5 @@
 #include "server/export/content/vote_log.hpp"
 
-#include "server/disclosure/rules.hpp"
 #include "server/export/content/annulled.hpp"
 #include "server/export/content/chart_text.hpp"
 #include "server/export/content/formal_record.hpp"
@@ -143,10 +142,10 @@ void vote_log::each_round(const std::function<void(const vote_log_round&)>& visi
         round.is_main = &one == *main;
         round.times = content::voting_times_text(in_, told_, one);
         round.columns = vote_log_columns(in_, one);
-        if (one.decided.is != verdict::kind::withheld) round.totals = ballots.totals();
+        if (!one.is_unread) round.totals = ballots.totals();
         round.has_weights = one.is_weighted();
         round.has_text = ballots.has_text();
-        round.has_labels = one.plan.ballots == secrecy::named || disclosure::lists_receipt_codes(one.plan);
+        round.has_labels = one.plan.ballots == secrecy::named || one.has_receipt_codes;
         round.lead = vote_log_lead(in_, round);
         round.notes = vote_log_notes(in_, one);
         if (ballots.withholds_weights())

@@ -49,7 +49,7 @@ vote_log_ballots::vote_log_ballots(const voice& in, const chronicle& replayed, c
       round_(*replayed.state().find(of.plan.id)->round(of.round)),
       traits_(*traits_of(of.plan.method)),
       axes_(numbers_per_option(of.plan)) {
-    collect(replayed);
+    if (!round_.is_unread()) collect(replayed);
     weigh(replayed.state(), of);
     if (has_column_totals(vote_)) add_up();
     sort();
@@ -64,11 +64,11 @@ void vote_log_ballots::collect(const chronicle& replayed) {
         const standing is = round_.box->stands(known->second, kept.group);
         group* from = is == standing::counted ? &groups_[kept.group] : nullptr;
         if (from != nullptr) ++from->counted[&known->second];
-        // Secret ballots are kept by code, with a "+" for each earlier ballot that has the same code.
+        // Listed ballots are kept by code, with a "+" and their place if an earlier one has the same code.
         const named_voter who = replayed.voter_of(kept.entry);
         std::string label =
             round_.is_sealed ? std::string(voter.substr(0, voter.find('+'))) : voter_label(in_, who.name, who.card);
-        if (round_.is_sealed && !disclosure::lists_receipt_codes(vote_)) label.clear();
+        if (round_.is_sealed && !disclosure::lists_receipt_codes(vote_, round_)) label.clear();
         ballots_.push_back({is, who.name.empty() ? who.card : 0, std::move(label), &known->second, from,
             is == standing::blank && round_.is_spoiled(kept.ballot)});
     });
@@ -117,15 +117,20 @@ void vote_log_ballots::add_up() {
     for (const auto& [column, count] : hands_) totals_[column] += count;
 }
 
-// Only what a row shows may decide its place.
+// Only what a row shows may decide its place. Equal anonymous ballots stand together, so that they are easy to count.
 void vote_log_ballots::sort() {
-    std::ranges::sort(ballots_, [](const ballot& left, const ballot& right) {
+    const bool is_by_label = vote_.ballots != secrecy::pseudonymous;
+    std::ranges::sort(ballots_, [is_by_label](const ballot& left, const ballot& right) {
         if (left.is != right.is) return left.is < right.is;
         if (left.is_spoiled != right.is_spoiled) return right.is_spoiled;
         if (left.card != right.card) return left.card < right.card;
-        if (left.label != right.label) return left.label < right.label;
+        if (is_by_label && left.label != right.label) return left.label < right.label;
         if (left.weight() != right.weight()) return left.weight() > right.weight();
-        return left.read != right.read && sorts_before(left.read->says, right.read->says);
+        if (left.read != right.read) {
+            if (sorts_before(left.read->says, right.read->says)) return true;
+            if (sorts_before(right.read->says, left.read->says)) return false;
+        }
+        return left.label < right.label;
     });
 }
 

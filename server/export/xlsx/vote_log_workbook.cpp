@@ -45,6 +45,7 @@ public:
 
 private:
     bool has_labels() const { return round_.has_labels; }
+    bool is_named() const { return vote_.plan.ballots == secrecy::named; }
 
     // Without the mark, a code that begins with digits would be reordered after Arabic text.
     std::string check_code() const { return (in_.is_wording_right_to_left() ? "\u200e" : "") + vote_.check; }
@@ -54,7 +55,7 @@ private:
         if (row == hands) return in_(words::channel_hands, rational(vote_.by_channel.hands - vote_.abstaining_hands));
         if (row == spoiled) return std::string(in_(words::vote_log_spoiled));
         if (row == adjustment)
-            return std::string(in_(has_labels() ? words::vote_log_weighting : words::vote_log_subtotal));
+            return std::string(in_(is_named() ? words::vote_log_weighting : words::vote_log_subtotal));
         return std::string(in_(row == abstention ? words::vote_log_abstention : words::vote_log_invalid));
     }
 
@@ -66,8 +67,7 @@ private:
             widths.push_back(width);
         };
         add(in_(words::vote_log_ballot), 17);
-        if (has_labels())
-            add(in_(vote_.plan.ballots == secrecy::named ? words::voter_name : words::vote_log_receipt), 26);
+        if (has_labels()) add(in_(is_named() ? words::voter_name : words::vote_log_receipt), 26);
         if (round_.has_weights) add(in_(words::vote_log_weight), 12);
         for (const vote_log_column& one : round_.columns) {
             const std::string heading =
@@ -87,7 +87,7 @@ private:
 
     // The cells after the first.
     void end_row(const vote_log_row& row, cell_style style) {
-        const std::string mark = in_.is_right_to_left() && vote_.plan.ballots == secrecy::secret ? "\u200e" : "";
+        const std::string mark = in_.is_right_to_left() && !is_named() ? "\u200e" : "";
         if (has_labels()) book_.add_text(row.label.empty() ? "" : mark + row.label, style);
         if (round_.has_weights) book_.add_figure(row.weight, style);
         const vote_log_figures& figures = round_.totals.empty() ? row.values : row.counted;

@@ -8,6 +8,8 @@
 #include "server/record/results/round_filter.hpp"
 #include "server/record/state/command_refusal.hpp"
 
+#include <sawt/log_format.hpp>
+
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
@@ -15,6 +17,14 @@
 namespace sawt::planning {
 
 namespace {
+
+// Downloads that end before a secret vote could not show what is issued now. Up to log version 10, every one cut them.
+bool has_cut_downloads(const workshop& state) {
+    if (state.log_format() >= sealed_rounds_format) return state.last_public() != state.last();
+    return std::ranges::any_of(state.items(), [](const auto& it) {
+        return std::ranges::any_of(it->rounds, [&](const vote_round& round) { return it->is_hidden(round); });
+    });
+}
 
 const approved_version* latest_version(const plan_register& all) {
     const auto found =
@@ -45,9 +55,7 @@ struct request_check {
         if (one.number != issued + 1) return refusal{reason::overtaken, "", {}};
         if (issued >= most)
             return refuse_command("plan-history-full", "a plan has at most 50 versions and 200 reports");
-        // Downloads end before such a vote, so they could not show it.
-        if (state.last_public() != state.last())
-            return refuse_command("plan-secret-vote", "close the secret vote first");
+        if (has_cut_downloads(state)) return refuse_command("plan-secret-vote", "close the secret vote first");
         return std::nullopt;
     }
 

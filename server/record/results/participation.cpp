@@ -83,7 +83,7 @@ group_sizes busiest_tablet_use(const round_list& rounds, std::uint64_t on_phones
         if (replaces_phones(*round, on_phones)) continue;
         group_sizes in_round;
         for (const std::string& voter : round->on_tablet)
-            if (const auto kept = round->ballots.find(voter)) ++in_round[std::string(kept->group)];
+            if (const auto kept = round->by_voter().find(voter)) ++in_round[std::string(kept->group)];
         for (const auto& [group, people] : in_round) most[group] = std::max(most[group], people);
     }
     return most;

@@ -26,7 +26,7 @@ namespace {
 std::size_t count_source_ideas(const workshop& state, const option_source& from) {
     const item_state* source = state.find(from.item);
     const vote_round* round = source == nullptr ? nullptr : source->round(from.round);
-    if (round == nullptr || !round->stacks.is_sorted()) return from.options.size();
+    if (round == nullptr || round->is_unread() || !round->stacks.is_sorted()) return from.options.size();
     std::set<std::string> named;
     for (const std::string& text : from.options) named.insert(term_in(source->plan, text));
     const outcome shown =

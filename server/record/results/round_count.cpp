@@ -109,6 +109,7 @@ round_result count(const round_votes& votes) {
 }
 
 round_result workshop::count(const item_state& of, const vote_round& round) const {
+    if (round.is_unread()) return sawt::count(*votes_of(of, round));
     const auto groups = groups_in(of.plan);
     const group_order order = order_in(round);
     return count_all(
@@ -124,10 +125,15 @@ round_result without_covered(const item& vote, round_result counted) {
 }
 
 std::shared_ptr<const round_votes> workshop::votes_of(const item_state& of, const vote_round& round) const {
+    // Raised hands, or the beginning of the list, would pass for the round's result.
+    if (round.is_unread())
+        return std::make_shared<const round_votes>(
+            round_votes{ballot_box(of.plan.rule, of.plan.weighting, round.box->entitled()), std::nullopt, nullptr, {},
+                order_, false, round.ballots_told()});
     const ballot_box* before = box_before(of, round);
     return std::make_shared<const round_votes>(round_votes{round.box->clone(),
         before ? std::optional(before->clone()) : std::nullopt, round.shifts ? round.shifts->clone() : nullptr,
-        groups_in(of.plan), order_in(round), round.status == item_status::closed});
+        groups_in(of.plan), order_in(round), round.status == item_status::closed, round.box->cast().ballots});
 }
 
 }  // namespace sawt

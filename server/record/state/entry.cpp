@@ -234,13 +234,19 @@ event read_event(const json& from) {
         ballot_sealed b{id_of(from, "once"), id_of(from, "item"),
             static_cast<round_number>(whole_of(from, "round", number_max)), id_of(from, "voter"),
             id_of(from, "channel"), text_of(from, "sealed")};
+        if (from.contains("group")) b.group = id_of(from, "group");
         if (!from_base64(b.sealed)) throw unreadable{"'sealed' is not base 64"};
         return b;
     }
-    if (type == "opened")
-        return ballot_opened{id_of(from, "item"), static_cast<round_number>(whole_of(from, "round", number_max)),
-            whole_of(from, "n", number_max), id_of(from, "code"), canonical_of(from, "ballot"),
-            from.contains("salt") ? id_of(from, "salt") : std::string{}};
+    if (type == "opened") {
+        ballot_opened b{id_of(from, "item"), static_cast<round_number>(whole_of(from, "round", number_max)),
+            whole_of(from, "n", number_max), id_of(from, "code"), canonical_of(from, "ballot")};
+        if (from.contains("salt")) b.salt = id_of(from, "salt");
+        if (from.contains("group")) b.group = id_of(from, "group");
+        if (from.contains("close")) b.close = whole_of(from, "close", std::uint64_t{1} << 53);
+        if (from.contains("before")) b.before = whole_of(from, "before", number_max);
+        return b;
+    }
     if (type == "join") return read_join(from);
     if (type == "workshop") {
         const std::uint32_t format = from.contains("format") ? known_version(from, "format") : 1;
@@ -251,40 +257,83 @@ event read_event(const json& from) {
     throw unreadable{"unknown type '" + type.substr(0, 64) + "'", true};
 }
 
-// The fast path. Nothing where a line is anything but what append_ballot_line writes of a plain ballot.
-std::optional<entry> read_ballot_line(std::string_view line) {
-    if (line.size() > entry_limits.bytes_max) return std::nullopt;
-    plain_json from(line);
-    entry e;
-    ballot_cast b;
-    const auto id = [&from](std::string& into) {
-        const auto text = from.text();
+// The fast path for the three kinds of ballots, which are nearly all lines of a log.
+class ballot_line_reader {
+public:
+    explicit ballot_line_reader(std::string_view line) : from_(line) {}
+
+    // Nothing where a line is anything but what append_line writes of a plain ballot.
+    std::optional<entry> read() {
+        const auto at = from_.take(R"({"at":)") ? from_.text() : std::nullopt;
+        if (!at) return std::nullopt;
+        // Of one minute come many: the text of the last one is not read again.
+        thread_local std::pair<std::string, utc_seconds> minute{"", -1};
+        if (minute.first != *at) minute = {std::string(*at), from_iso(*at)};
+        entry_.at = minute.second;
+        if (entry_.at < 0 || !read_ballot() || !from_.take("}") || !from_.at_end()) return std::nullopt;
+        return std::move(entry_);
+    }
+
+private:
+    bool read_ballot() {
+        if (from_.take(R"(,"channel":)")) return read_sealed(entry_.what.emplace<ballot_sealed>());
+        std::string ballot;
+        if (!from_.take(R"(,"ballot":)") || !from_.canonical(ballot)) return false;
+        if (from_.take(R"(,"channel":)")) return read_cast(entry_.what.emplace<ballot_cast>(), std::move(ballot));
+        return read_opened(entry_.what.emplace<ballot_opened>(), std::move(ballot));
+    }
+
+    bool read_cast(ballot_cast& b, std::string ballot) {
+        b.ballot = std::move(ballot);
+        return id(b.channel) && number_and_group(b.group) && from_.take(R"(,"id":)") && id(b.id) &&
+            from_.take(R"(,"item":)") && id(b.item) && from_.take(R"(,"round":)") && whole(b.round, number_max) &&
+            from_.take(R"(,"type":"ballot","voter":)") && id(b.voter);
+    }
+
+    bool read_sealed(ballot_sealed& b) {
+        const bool has_head = id(b.channel) && number_and_group(b.group) && from_.take(R"(,"item":)") && id(b.item) &&
+            from_.take(R"(,"once":)") && id(b.once) && from_.take(R"(,"round":)") && whole(b.round, number_max) &&
+            from_.take(R"(,"sealed":)");
+        const auto text = has_head ? from_.text() : std::nullopt;
+        if (!text || !from_base64(*text)) return false;
+        b.sealed = *text;
+        return from_.take(R"(,"type":"sealed","voter":)") && id(b.voter);
+    }
+
+    bool read_opened(ballot_opened& b, std::string ballot) {
+        b.ballot = std::move(ballot);
+        return (!from_.take(R"(,"before":)") || whole(b.before, number_max)) &&
+            (!from_.take(R"(,"close":)") || whole(b.close, entry_number_max)) && from_.take(R"(,"code":)") &&
+            id(b.code) && number_and_group(b.group) && from_.take(R"(,"item":)") && id(b.item) &&
+            from_.take(R"(,"n":)") && whole(b.place, number_max) && from_.take(R"(,"round":)") &&
+            whole(b.round, number_max) && (!from_.take(R"(,"salt":)") || id(b.salt)) &&
+            from_.take(R"(,"type":"opened")");
+    }
+
+    bool number_and_group(std::string& group) {
+        return from_.take(R"(,"entry":)") && whole(entry_.number, entry_number_max) &&
+            (!from_.take(R"(,"group":)") || id(group));
+    }
+
+    bool id(std::string& into) {
+        const auto text = from_.text();
         if (!text || !is_id(*text)) return false;
         into = *text;
         return true;
-    };
-    const auto whole = [&from](auto& into, std::uint64_t most) {
-        const auto number = from.whole();
+    }
+
+    template <class Number> bool whole(Number& into, std::uint64_t most) {
+        const auto number = from_.whole();
         if (!number || *number > most) return false;
-        into = static_cast<std::decay_t<decltype(into)>>(*number);
+        into = static_cast<Number>(*number);
         return true;
-    };
-    if (!from.take(R"({"at":)")) return std::nullopt;
-    const auto at = from.text();
-    if (!at || !from.take(R"(,"ballot":)")) return std::nullopt;
-    // Of one minute come many: the text of the last one is not read again.
-    thread_local std::pair<std::string, utc_seconds> minute{"", -1};
-    if (minute.first != *at) minute = {std::string(*at), from_iso(*at)};
-    e.at = minute.second;
-    const bool good = e.at >= 0 && from.canonical(b.ballot) && from.take(R"(,"channel":)") && id(b.channel) &&
-        from.take(R"(,"entry":)") && whole(e.number, std::uint64_t{1} << 53) &&
-        (!from.take(R"(,"group":)") || id(b.group)) && from.take(R"(,"id":)") && id(b.id) && from.take(R"(,"item":)") &&
-        id(b.item) && from.take(R"(,"round":)") && whole(b.round, number_max) &&
-        from.take(R"(,"type":"ballot","voter":)") && id(b.voter) && from.take("}") && from.at_end();
-    if (!good) return std::nullopt;
-    e.what = std::move(b);
-    return e;
-}
+    }
+
+    static constexpr std::uint64_t entry_number_max = std::uint64_t{1} << 53;
+
+    plain_json from_;
+    entry entry_;
+};
 
 }  // namespace
 
@@ -294,7 +343,8 @@ std::uint64_t attendance::of(std::string_view group) const {
 }
 
 std::variant<entry, entry_problem> read_entry(std::string_view line) {
-    if (auto ballot = read_ballot_line(line)) return *std::move(ballot);
+    if (line.size() <= entry_limits.bytes_max)
+        if (auto ballot = ballot_line_reader(line).read()) return *std::move(ballot);
     const auto from = parse_json(line, entry_limits);
     if (!from) return entry_problem{parse_problem(line, entry_limits)};
     if (!from->is_object()) return entry_problem{"not an object"};

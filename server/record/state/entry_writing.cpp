@@ -51,10 +51,26 @@ void append_sealed_line(std::string& line, entry_number number, utc_seconds at, 
     append_time(line, at);
     line.append(R"(,"channel":")").append(b.channel).append(R"(","entry":)");
     append_number(line, number);
+    if (!b.group.empty()) line.append(R"(,"group":")").append(b.group).append(1, '"');
     line.append(R"(,"item":")").append(b.item).append(R"(","once":")").append(b.once).append(R"(","round":)");
     append_number(line, b.round);
     line.append(R"(,"sealed":")").append(b.sealed).append(R"(","type":"sealed","voter":")");
     line.append(b.voter).append(R"("})");
+}
+
+void append_opened_line(std::string& line, entry_number number, utc_seconds at, const ballot_opened& b) {
+    append_time(line, at);
+    line.append(R"(,"ballot":)").append(b.ballot);
+    if (b.before != 0) append_number(line.append(R"(,"before":)"), b.before);
+    if (b.close != 0) append_number(line.append(R"(,"close":)"), b.close);
+    line.append(R"(,"code":")").append(b.code).append(R"(","entry":)");
+    append_number(line, number);
+    if (!b.group.empty()) line.append(R"(,"group":")").append(b.group).append(1, '"');
+    line.append(R"(,"item":")").append(b.item).append(R"(","n":)");
+    append_number(line, b.place);
+    append_number(line.append(R"(,"round":)"), b.round);
+    if (!b.salt.empty()) line.append(R"(,"salt":")").append(b.salt).append(1, '"');
+    line.append(R"(,"type":"opened"})");
 }
 
 void write_pile(const act& a, json& line) {
@@ -136,12 +152,7 @@ struct line_of {
     }
     void operator()(const ballot_cast& b) const { append_ballot_line(into, number, at, b); }
     void operator()(const ballot_sealed& b) const { append_sealed_line(into, number, at, b); }
-    void operator()(const ballot_opened& b) const {
-        json line{{"type", "opened"}, {"item", b.item}, {"round", b.round}, {"n", b.place}, {"code", b.code},
-            {"ballot", json::parse(b.ballot)}};
-        if (!b.salt.empty()) line["salt"] = b.salt;
-        finish(std::move(line));
-    }
+    void operator()(const ballot_opened& b) const { append_opened_line(into, number, at, b); }
     void operator()(const act& a) const { finish(act_json(a)); }
     void operator()(const participant_joined& j) const {
         append_time(into, at);  // by hand, as a ballot: a hall joins all at once

@@ -82,7 +82,8 @@ std::optional<refusal> check_sort(
         const std::string term = term_in(vote, text);
         if (round.stacks.find_text(term) != from)
             return refuse_command("already-sorted", "somebody else has moved this idea");
-        if (!from && (!has_idea(round, term) || vote.covered.contains(term)))
+        const bool is_written = round.is_unread() || has_idea(round, *round.box, term);  // the room checks unread ones
+        if (!from && (!is_written || vote.covered.contains(term)))
             return refuse_command("no-such-idea", "options must be texts that voters wrote in this round");
     }
     return check_target(asked, vote, round.stacks);
@@ -143,8 +144,8 @@ bool collects_texts(const item& vote) {
     return traits != nullptr && traits->ballot == ballot_form::texts;
 }
 
-bool has_idea(const vote_round& round, const std::string& term) {
-    const std::vector<const tally*> tallies = round.box->tallies();
+bool has_idea(const vote_round& round, const ballot_box& box, const std::string& term) {
+    const std::vector<const tally*> tallies = box.tallies();
     return round.flip_chart.contains(term) || find_written_term(tallies, term).ballots > 0;
 }
 

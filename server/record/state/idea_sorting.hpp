@@ -12,8 +12,8 @@ constexpr bool is_board_command(deed what) {
 // Whether the vote collects written responses.
 bool collects_texts(const item& vote);
 
-// Whether a counted ballot or a flip chart has this term now, hidden or not. The vote must collect texts.
-bool has_idea(const vote_round& round, const std::string& term);
+// Whether a counted ballot in `box` or a flip chart has this term now, hidden or not. The vote must collect texts.
+bool has_idea(const vote_round& round, const ballot_box& box, const std::string& term);
 
 std::optional<refusal> check_board_command(const act& command, const item_state& it);
 

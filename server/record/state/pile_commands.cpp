@@ -1,7 +1,7 @@
 #include "server/record/state/pile_commands.hpp"
 
-#include "server/record/state/raised_hands.hpp"
 #include "server/record/state/command_refusal.hpp"
+#include "server/record/state/sealed_rounds.hpp"
 
 #include <sawt/ballot_limits.hpp>
 
@@ -54,8 +54,8 @@ bool do_cards_cover(const card_registry& cards, const vote_round& round, const s
         return false;
     std::int64_t ungrouped = spare[""];
     for (const paper_ballot& paper : papers) --spare[paper.group];
-    round.ballots.each([&](std::string_view voter, const kept_ballot& kept) {
-        if (round.paper == paper_mode::only || voter.starts_with(paper_voter_prefix)) --spare[kept.group];
+    round.by_voter().each([&](std::string_view voter, const kept_ballot& kept) {
+        if (round.paper == paper_mode::only || is_voter_of_paper(voter)) --spare[kept.group];
     });
     for (const auto& [group, left] : spare)
         if (!group.empty() && left < 0) ungrouped += left;
@@ -116,11 +116,7 @@ void uncount_pile(const paper_pile& pile, const item& vote, vote_round& round) {
     });
     ballots = std::move(others);
     if (round.is_sealed) return;
-    const std::uint64_t superseded = round.box->cast().superseded;
-    round.box = std::make_unique<ballot_box>(vote.rule, vote.weighting, round.box->entitled());
-    for (std::uint64_t i = 0; i < superseded; ++i) round.box->supersede_unread();
-    for (const auto& [choice, raised] : round.hands)
-        round.box->add(*round.readings.of(*vote.rule, ballot_of_hand(choice).dump()), "", raised);
+    round.box = box_without_ballots(vote, round);
     ballots.each([&](std::string_view, const kept_ballot& kept) { add_to_box(round, kept); });
 }
 
@@ -152,6 +148,8 @@ bool takes_piles(const item& vote) {
 std::string voter_of_paper(std::string_view pile, std::size_t index) {
     return std::string(paper_voter_prefix).append(pile).append("/").append(std::to_string(index + 1));
 }
+
+bool is_voter_of_paper(std::string_view voter) { return voter.starts_with(paper_voter_prefix); }
 
 const paper_pile* vote_round::pile(std::string_view id) const {
     const auto found = std::find_if(piles.begin(), piles.end(), [&](const paper_pile& one) { return one.id == id; });

@@ -3,6 +3,7 @@
 #include "server/record/plan/room_plans.hpp"
 #include "server/record/state/hidden_text.hpp"
 #include "server/record/state/project_editing.hpp"
+#include "server/record/state/sealed_rounds.hpp"
 
 #include <sawt/canonical.hpp>
 
@@ -15,25 +16,23 @@ namespace sawt {
 
 namespace {
 
-// What a voter's ballot in the current round says together with the one in the round before; nothing unless both are
-// counted. The round before is closed for good since this one began, so its ballot is the same whenever it is asked
-// for.
-std::optional<marks> shift_of(
-    const item_state& it, const std::string& voter, const reading& now, std::string_view group) {
-    if (!it.now().shifts || it.now().box->stands(now, group) != standing::counted) return std::nullopt;
-    const vote_round& before = *it.round(it.now().number - 1);
-    const auto kept = before.ballots.find(voter);
-    if (!kept || before.excluded.contains(voter)) return std::nullopt;
-    const auto then = before.readings.of(before.box->rule(), kept->ballot);
-    if (before.box->stands(*then, kept->group) != standing::counted) return std::nullopt;
-    return before.box->rule().shift_between(then->says, now.says);
-}
-
 const rational ballot_weight = 1;  // what a ballot weighs, before the weight of its group
 
 bool is_name(std::string_view text) { return text.find_first_not_of(' ') != text.npos; }
 
 }  // namespace
+
+// The round before is closed for good since this one began, so its ballot is the same whenever it is asked for.
+std::optional<marks> shift_of(
+    const item_state& it, const vote_round& round, const std::string& key, const reading& now, std::string_view group) {
+    if (!round.shifts || round.box->stands(now, group) != standing::counted) return std::nullopt;
+    const vote_round& before = *it.round(round.number - 1);
+    const auto kept = before.ballots.find(key);
+    if (!kept || before.excluded.contains(key)) return std::nullopt;
+    const auto then = before.readings.of(before.box->rule(), kept->ballot);
+    if (before.box->stands(*then, kept->group) != standing::counted) return std::nullopt;
+    return before.box->rule().shift_between(then->says, now.says);
+}
 
 std::string_view to_text(item_status status) {
     return status == item_status::open ? "open" : status == item_status::closed ? "closed" : "waiting";
@@ -185,6 +184,7 @@ attendance workshop::could_vote(const item_state& of, const vote_round& round) c
 group_order workshop::order_in(const vote_round& round) const {
     group_order order = order_;
     order.add_hands(round.hands_raised());
+    if (round.list.merged) order.follow_ballots(*round.list.merged);
     return order;
 }
 
@@ -385,7 +385,7 @@ void workshop::take(const ballot_cast& cast, entry_number at, applied& into) {
     if (const auto before = round.ballots.put(cast.voter, {at, cast.id, cast.ballot, cast.group})) {
         const auto last = round.readings.of(round.box->rule(), before->ballot);
         round.box->take_back(*last, before->group, 1, ballot_weight, true);
-        if (const auto shift = shift_of(it, cast.voter, *last, before->group))
+        if (const auto shift = shift_of(it, round, cast.voter, *last, before->group))
             round.shifts->take_back(*shift, ballot_weight);
         --round.voted.find(before->group)->second;
     }
@@ -394,7 +394,7 @@ void workshop::take(const ballot_cast& cast, entry_number at, applied& into) {
         round.on_tablet.insert(cast.voter);
     else if (!round.on_tablet.empty())
         round.on_tablet.erase(cast.voter);
-    if (const auto shift = shift_of(it, cast.voter, *now, cast.group)) round.shifts->add(*shift, ballot_weight);
+    if (const auto shift = shift_of(it, round, cast.voter, *now, cast.group)) round.shifts->add(*shift, ballot_weight);
     if (const auto group = round.voted.find(cast.group); group != round.voted.end())
         ++group->second;
     else
@@ -409,7 +409,7 @@ void workshop::change_count(item_state& it, vote_round& round, const std::string
     const auto kept = round.ballots.find(voter);
     const auto read = round.readings.of(round.box->rule(), kept->ballot);
     const std::string group(kept->group);
-    const auto shift = shift_of(it, voter, *read, group);
+    const auto shift = shift_of(it, it.now(), voter, *read, group);
     const auto change = [counts](std::uint64_t& number) { counts ? ++number : --number; };
     if (counts) {
         round.box->add(*read, group, 1, ballot_weight);
@@ -428,7 +428,7 @@ entry_number workshop::last_public() const {
     entry_number upto = last();
     for (const auto& it : items_)
         for (const vote_round& round : it->rounds)
-            if (it->is_hidden(round)) upto = std::min(upto, round.opened - 1);
+            if (it->is_hidden(round) && !round.is_sealed) upto = std::min(upto, round.opened - 1);
     return upto;
 }
 

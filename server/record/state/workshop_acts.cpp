@@ -8,8 +8,10 @@
 #include "server/record/state/pile_commands.hpp"
 #include "server/record/state/idea_sorting.hpp"
 #include "server/record/state/project_editing.hpp"
+#include "server/record/state/sealed_rounds.hpp"
 #include "server/record/state/stage_look.hpp"
 
+#include <sawt/log_format.hpp>
 #include <sawt/workshop.hpp>
 #include <sawt/verdict.hpp>
 #include <sawt/reasons.hpp>
@@ -55,17 +57,6 @@ std::optional<utc_seconds> too_new_since(const workshop& of, utc_seconds now) {
     return is_coming_in ? std::nullopt : std::optional(since);
 }
 
-// By the ballots alone, without later annulments and tie-breaks.
-std::vector<std::string> winners_by_count(const item& vote, const vote_round& round) {
-    if (!decides(vote) || vote.options.empty()) return {};
-    vote_round uncorrected;
-    const round_result counted{round.box->cast(), round.box->count(), {}, {}, {}};
-    uncorrected.box = std::make_unique<ballot_box>(vote.rule, vote.weighting, round.box->entitled());
-    std::vector<std::string> winners = verdict_on(vote, uncorrected, counted).options;
-    std::sort(winners.begin(), winners.end());
-    return winners;
-}
-
 // Ideas that are merged move together.
 void move_ideas(const act& command, item_state& it) {
     vote_round& round = command.round ? it.rounds[*command.round - 1] : it.now();
@@ -80,6 +71,21 @@ void move_ideas(const act& command, item_state& it) {
 }
 
 }  // namespace
+
+std::vector<std::string> winners_by_count(const item& vote, const vote_round& round) {
+    if (!decides(vote) || vote.options.empty()) return {};
+    vote_round uncorrected;
+    const round_result counted{round.box->cast(), round.box->count(), {}, {}, {}};
+    uncorrected.box = std::make_unique<ballot_box>(vote.rule, vote.weighting, round.box->entitled());
+    std::vector<std::string> winners = verdict_on(vote, uncorrected, counted).options;
+    std::sort(winners.begin(), winners.end());
+    return winners;
+}
+
+void compare_with_earlier_winners(const item& vote, vote_round& round) {
+    if (!round.earlier_winners.empty())
+        round.has_other_winners = round.earlier_winners != std::set{winners_by_count(vote, round)};
+}
 
 void workshop::settle_groups(std::uint64_t heads_for_one, std::optional<utc_seconds> chosen_before) {
     std::vector<std::string> groups = group_ids();
@@ -100,7 +106,8 @@ void workshop::take_open(item_state& it, const act& done, const moment& at) {
         settle_groups(1, too_new_since(*this, at.at));
     if (round.status == item_status::waiting && done.sealed) {
         round.is_sealed = true;
-        round.shifts.reset();  // nobody can tell whose answer it was in the round before
+        // Only two anonymous lists say which of their ballots belong together.
+        if (round.shifts && !it.round(round.number - 1)->list.merged) round.shifts.reset();
     }
     if (round.opened == 0) {
         round.opened = at.number;
@@ -109,8 +116,9 @@ void workshop::take_open(item_state& it, const act& done, const moment& at) {
     it.settled = has_opened_ = true;
     settled_.emplace(it.plan.id, it.plan.ballots);
     if (round.status == item_status::waiting) round.revealed = it.plan.live_results;
-    if (round.status == item_status::closed && round.has_ballots()) {
-        round.was_reopened = true;
+    const bool reopens = round.status == item_status::closed;
+    round.was_reopened = round.was_reopened || (reopens && round.has_ballots());
+    if (reopens && round.has_ballots() && round.withheld_under == 0) {
         round.earlier_winners.insert(winners_by_count(it.plan, round));
         if (const auto& corrected = round.corrected_attendance; corrected && corrected->changes_verdict)
             round.earlier_winners.insert(corrected->first_adopted);
@@ -125,6 +133,7 @@ void workshop::take_open(item_state& it, const act& done, const moment& at) {
     round.tie_break.clear();
     round.tie_break_adds_places = false;
     if (!round.limits.empty()) apply_limits({}, it.plan, round);
+    if (reopens && round.is_sealed) discard_list(it.plan, round);
     update_eligible(it);
     stage_.frozen = false;
     put_on_stage(stage_view::item, it, round.number);
@@ -137,14 +146,14 @@ void workshop::take_close(item_state& it, const act& done, utc_seconds at) {
     if (stage_.item == it.plan.id && stage_.round != round.number) put_on_stage(stage_.view, it, round.number);
     for (paper_pile& pile : round.piles)
         if (pile.is_unfinished()) pile = {pile.id, pile_state::withdrawn, pile.count};
-    // People who vote on paper have not joined, so their ballots give the sizes of the groups.
-    if (auto groups = groups_in(it.plan); round.papers > 0 && order_.is_open() && !groups.empty()) {
+    if (auto groups = groups_in(it.plan); !groups.empty()) {
+        // Earlier versions asked the ballots only if there were papers, whose voters have not joined.
+        const bool asks_ballots = log_format_ >= sealed_rounds_format;
         groups.emplace_back();
-        order_.settle(groups, round.voted);
+        if (asks_ballots || (round.papers > 0 && order_.is_open())) order_.settle(groups, round.voted);
+        // Otherwise two who came during the first vote counted for one, except in a survey.
+        if (!asks_ballots && order_.is_open()) settle_groups(plan_.rules.self_paced ? 1 : 2);
     }
-    // The hall came while the first vote was open. Nobody knows yet who of them is a person, so two count for one.
-    // A survey's participants all come while it is open.
-    if (order_.is_open() && !groups_in(it.plan).empty()) settle_groups(plan_.rules.self_paced ? 1 : 2);
     round.status = item_status::closed;
     round.closed = last();
     round.closed_at = at;
@@ -165,9 +174,8 @@ void workshop::take_close(item_state& it, const act& done, utc_seconds at) {
     update_eligible(it);
     record_attendance(done, it);
     count_non_voters(done, it);
-    if (round.is_sealed) prepare_opening(it.plan, round);
-    if (round.was_reopened)
-        round.has_other_winners = round.earlier_winners != std::set{winners_by_count(it.plan, round)};
+    if (round.is_sealed) prepare_list(it, done);
+    if (!round.is_opening()) compare_with_earlier_winners(it.plan, round);
 }
 
 void workshop::apply_reveal(const act& command, item_state& it) {
@@ -413,7 +421,10 @@ void workshop::take_deed(const act& done, const moment& at, applied& into) {
             into.done.reset();  // nothing changes for clients
             break;
         case deed::archive:
-        case deed::unarchive: archived_ = done.what == deed::archive; break;
+        case deed::unarchive:
+            archived_ = done.what == deed::archive;
+            for (const auto& one : items_) finalise_rounds(*one);
+            break;
         case deed::lock:
         case deed::unlock: take_lock(done, at.at); break;
         case deed::exclude: take_exclusion(*it, done); break;
@@ -515,6 +526,7 @@ void workshop::take_deed(const act& done, const moment& at, applied& into) {
             std::erase_if(items_, [&](const auto& one) { return one->plan.id == done.item; });
             break;
     }
+    if (done.what == deed::annul || done.what == deed::round) finalise_rounds(*it);
     if (!stage_.frozen) frozen_.reset();
 }
 

@@ -13,6 +13,7 @@
 #include "server/record/state/pile_commands.hpp"
 #include "server/record/state/project_editing.hpp"
 #include "server/record/state/project_progress.hpp"
+#include "server/record/state/sealed_rounds.hpp"
 #include "server/record/state/stage_look.hpp"
 #include "server/record/state/survey.hpp"
 #include "server/record/state/role_command.hpp"
@@ -115,6 +116,8 @@ std::optional<refusal> objection_to_annulment(const act& done, const item_state&
     if (done.option && !has_option(it.plan, *done.option))
         return refuse_command("no-such-option", "the item has no such option");
     if (done.what == deed::restore) {
+        if (!done.option && round->was_annulled_unread)
+            return refuse_command("restore-unread", "the round's ballots were destroyed unread; start a new round");
         const bool is_void = done.option ? round->annulled_options.contains(*done.option) : !round->annulled.empty();
         return is_void ? std::nullopt : std::optional(refuse_command("not-annulled", "it is not annulled"));
     }
@@ -179,6 +182,7 @@ std::optional<refusal> check_tie_break(const act& command, const item_state& it,
 std::optional<refusal> objection_to_exclusion(
     const act& done, const item_state& it, const vote_round* round, std::uint64_t together) {
     if (round == nullptr) return refuse_command("no-such-round", "the item has no such round");
+    if (round->is_sealed && has_anonymous_ballots(it.plan)) return refuse_anonymous_exclusion();
     if (round->is_sealed && round->status == item_status::closed)
         return refuse_command("exclude-secret-closed", "late joiners must be excluded before a secret vote closes");
     if (!round->is_sealed && round->status != item_status::closed)
@@ -284,7 +288,7 @@ std::optional<refusal> objection_to_stacking(const act& done, const item_state& 
     std::set<std::string> terms;
     for (const std::string& text : done.texts) {
         std::string term = name_in(it.plan, text);
-        if (!written->contains(term) || it.plan.covered.contains(term))
+        if ((!written->contains(term) && !round->is_unread()) || it.plan.covered.contains(term))
             return refuse_command("no-such-idea", "options must be texts that voters wrote in this round");
         terms.insert(std::move(term));
     }
@@ -365,20 +369,14 @@ std::optional<refusal> workshop::objection_to(const act& done) const {
     if (votes_again) return check_vote_again(done, *it);
     switch (done.what) {
         case deed::open:
-            if (done.sealed && (it->plan.ballots != secrecy::secret || is_by_tables(it->plan)))
-                return malformed_command("only the ballots of a secret vote are sealed");
+            if (done.sealed && !takes_sealed_ballots(it->plan))
+                return malformed_command("only the ballots of anonymous and secret votes are sealed");
             if (awaits_options(it->plan))
                 return refuse_command(
                     "no-options", "the vote has no options yet: carry them over from another vote, or add them");
             if (!it->now().annulled.empty())
                 return refuse_command("reopen-annulled", "the round is annulled; start a new round");
-            if (!it->now().excluded.empty())
-                return refuse_command(
-                    "reopen-excluded", "late joiners are excluded from this round; start a new round");
-            // Its result has been seen: what one more ballot changes in it would say who cast it.
-            if (it->plan.ballots == secrecy::secret && it->now().status == item_status::closed)
-                return refuse_command("reopen-secret", "a secret vote cannot be reopened; start a new round");
-            return std::nullopt;
+            return it->now().status == item_status::closed ? check_reopening(*it) : std::nullopt;
         case deed::thaw:
         case deed::lock:
         case deed::unlock:
