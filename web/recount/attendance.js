@@ -1,6 +1,7 @@
 // Who could vote in a round, in all and by group. The group of those who have none is ''.
 
 import { ballotsOf, distinctBallots, eligibleOf, handsOf, rulesIn, total } from './round.js';
+import { votersOf } from './sealed.js';
 
 /** @typedef {import('./replay.js').Context} Context */
 /** @typedef {import('./replay.js').Item} Item */
@@ -22,11 +23,12 @@ export function ballotsByGroup(round) {
   return counts;
 }
 
-/** @param {Round} round */
-function votersByGroup(round) {
-  const hands = handsOf(round);
-  if (round.sealed) return new Map([['', ballotsOf(round) - hands]]);
-  return hands > 0 ? addTo(ballotsByGroup(round), '', -hands) : ballotsByGroup(round);
+/** The voters who are not excluded, by their own groups, which a sealed round's list may merge. @param {Round} round */
+export function votersByGroup(round) {
+  /** @type {Map<string, number>} */
+  const counts = new Map();
+  for (const [voter, { group }] of votersOf(round)) if (!round.excluded.has(voter)) addTo(counts, group);
+  return counts;
 }
 
 /** Those who joined, and unclaimed cards. A group with more ballots than people takes the missing ones from the others. @param {Context} context @param {Round} round @returns {Attendance} */

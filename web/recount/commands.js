@@ -2,6 +2,7 @@
 
 import { secrecyOf } from '../shared/secrecy.js';
 import { attendanceAtClose, membersOf } from './attendance.js';
+import { noteWinners, prepareList } from './ballot_list.js';
 import { changeCards, checkIn, releaseCards, updateEligible, validCards } from './cards.js';
 import { correctAttendance } from './corrections.js';
 import { decisionOf, winnersByCount } from './decision.js';
@@ -16,7 +17,7 @@ import { correctProject } from './projects.js';
 import { arrangeResponses, hideResponse } from './responses.js';
 import { correctRole } from './roles.js';
 import { ballotsOf, countRound, hasCountedBallot, isValid, keptBallots, total } from './round.js';
-import { forgetCount, isHidden, isOpening, prepareOpening, votersOf } from './sealed.js';
+import { discardList, forgetCount, isHidden, isOpening, votersOf } from './sealed.js';
 import { applyBoardCommand } from './topics.js';
 import { headFault, headOf, withWordLanguages } from './settings.js';
 
@@ -72,9 +73,8 @@ export function act(book, context, entry, code) {
       one.non_voters = nonVotersOf(context, one, confirmed);
       if (one.quorum_counts_present && isPresent(one.people))
         one.quorum_non_voters = Math.max(0, (one.people.of ?? 0) - ballotsOf(one));
-      if (one.earlier_winners)
-        one.has_other_winners = new Set([...one.earlier_winners, winnersByCount(item, one)]).size > 1;
-      if (one.sealed) prepareOpening(one, item.params.reasons ? 1 : context.limit);
+      if (one.sealed) prepareList(context, item, one, entry.type === 'void');
+      if (!isOpening(one)) noteWinners(item, one);
     };
   const votes_again = entry.type === 'void' && entry.then !== undefined,
     revives = votes_again || entry.type === 'round' || (entry.type === 'restore' && entry.option === undefined);
@@ -88,15 +88,14 @@ export function act(book, context, entry, code) {
         round.void !== undefined ||
         item.has_progress ||
         (item.options.length === 0 && item.method !== 'words') ||
-        round.excluded.size > 0 ||
-        (item.secrecy === 'secret' && round.status === 'closed') ||
-        (entry.sealed && item.secrecy !== 'secret')
+        (round.status === 'closed' && !canReopen(item, round)) ||
+        (entry.sealed && (item.secrecy === 'named' || item.method === 'sheets'))
       )
         return 'bad-act';
       orderAtOpen(context, item, entry.at);
-      if (entry.sealed && round.status === 'waiting') round.sealed = new Set();
+      if (entry.sealed && round.status === 'waiting') round.sealed = new Map();
       if (round.status === 'waiting') round.is_revealed = item.is_live;
-      if (round.status === 'closed' && keptBallots(round) > 0)
+      if (round.status === 'closed' && keptBallots(round) > 0 && round.withheld_under === undefined)
         (round.earlier_winners ??= []).push(winnersByCount(item, round));
       if (round.correction?.changes_verdict) round.earlier_winners?.push(round.correction.first_adopted.join(' '));
       item.opened ??= entry.entry;
@@ -113,6 +112,7 @@ export function act(book, context, entry, code) {
       delete round.tie_break;
       delete round.adds_places;
       if (round.limits) applyLimits(item, round, undefined);
+      if (round.sealed) discardList(round);
       return null;
     case 'close':
       if (entry.round !== undefined && entry.round !== round.round) return 'wrong-round';
@@ -188,11 +188,16 @@ export function act(book, context, entry, code) {
   }
 }
 
+/** @param {Item} item @param {Round} round a closed one */
+const canReopen = ({ secrecy }, round) =>
+  round.sealed ? !round.is_final && !isOpening(round) : secrecy !== 'secret' && round.excluded.size === 0;
+
 /** @param {Recount} book @param {Context} context @param {boolean} archived */
 function archive(book, context, archived) {
   const rounds = [...book.items.values()].flatMap((item) => item.rounds);
   if (archived && rounds.some((round) => round.status === 'open' || isOpening(round))) return 'bad-act';
   context.archived = archived;
+  if (archived) for (const round of rounds) if (round.sealed) round.is_final = true;
   return null;
 }
 
@@ -231,6 +236,7 @@ function annul(item, entry, close) {
   if (!round || (option !== undefined && item.options.every(({ id }) => id !== option))) return 'bad-act';
   if (entry.type === 'restore') {
     if ((option === undefined ? round.void : round.void_options.get(option)) === undefined) return 'bad-act';
+    if (option === undefined && round.was_annulled_unread) return 'bad-act';
     if (option === undefined) delete round.void;
     else round.void_options.delete(option);
     return null;
@@ -241,6 +247,7 @@ function annul(item, entry, close) {
   if (option === undefined) {
     close(round);
     round.void = entry.text;
+    if (item.secrecy === 'secret') round.is_final = true;
   } else {
     round.void_options.set(option, entry.text);
   }

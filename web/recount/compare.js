@@ -214,7 +214,7 @@ function compareRound(item, round, mine, shown, check) {
   for (const name of /** @type {const} */ (['missing', 'members', 'quorum', 'quorum_met']))
     if (has_attendance && shown.attendance?.[name] !== undefined && mine.attendance[name] !== undefined)
       check('attendance', mine.attendance[name], shown.attendance[name]);
-  if (round.status === 'open') return; // a live result holds ballots back
+  if (round.status === 'open') return; // a live result holds ballots back, and the log has them sealed
   if (!mine.result || !shown.result) {
     if (round.status !== 'waiting') check('result', !!mine.result, !!shown.result);
     return;

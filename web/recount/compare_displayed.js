@@ -37,7 +37,7 @@ export const NOT_DISPLAYED = {
   option: names('detail answers objective image from'),
   // For the console's controls.
   record: names(
-    'seen reopened edited hands piles voted_on flip_chart opened limits official totals public',
+    'seen reopened edited hands piles voted_on flip_chart opened final limits official totals public',
     // For screens. The results page prints the notices that the history line sums up.
     'numbered history earlier question',
   ),

@@ -1,13 +1,16 @@
 // Which groups get a result of their own, and which are merged so that nobody can tell how a few people voted.
 
-import { addTo, ballotsByGroup, membersOf } from './attendance.js';
+import { addTo, ballotsByGroup, membersOf, votersByGroup } from './attendance.js';
+import { SEALED_ANONYMOUS_FORMAT } from './log_format.js';
 import { exact, own } from './numbers.js';
 import { handsOf, papersOf, total } from './round.js';
+import { votersOf } from './sealed.js';
 
 const MINUTE_MS = 60_000;
 
 /** @typedef {import('./replay.js').Context} Context */
 /** @typedef {import('./replay.js').Item} Item */
+/** @typedef {import('./replay.js').Round} Round */
 /** @typedef {{id: string, groups: string[], ballots: number}} ShownGroup `id` is a group's, `none` or `others` */
 
 /** @param {Context} context @param {Item} item */
@@ -44,11 +47,53 @@ export function orderAtOpen(context, item, at) {
 
 /** @param {Context} context @param {Item} item */
 export function orderAtClose(context, item) {
-  const round = item.rounds[item.rounds.length - 1];
-  if (isUnsettled(context) && hasGroupResults(context, item) && papersOf(round) > 0)
-    updateOrder(context, [...round.ballots.values()], 1);
-  if (isUnsettled(context) && hasGroupResults(context, item))
-    updateOrder(context, membersOf(context), context.is_survey ? 1 : 2);
+  if (!hasGroupResults(context, item)) return;
+  const round = item.rounds[item.rounds.length - 1],
+    is_older = context.version < SEALED_ANONYMOUS_FORMAT;
+  if (!is_older || (isUnsettled(context) && papersOf(round) > 0))
+    updateOrder(context, [...votersOf(round).values()], 1);
+  if (is_older && isUnsettled(context)) updateOrder(context, membersOf(context), context.is_survey ? 1 : 2);
+}
+
+/**
+ * Adds the smallest other group if the merged ones have some ballots, but too few.
+ * @param {string[]} ids @param {string[]} small @param {(id: string) => number} ballotsOf @param {number} limit
+ * @param {string[]} [preferred] @returns {string[]} in the order of `ids`
+ */
+function withNextSmallest(ids, small, ballotsOf, limit, preferred = []) {
+  const ballots = total(small.map(ballotsOf)),
+    others = ids.filter((id) => !small.includes(id)).sort((a, b) => ballotsOf(a) - ballotsOf(b)),
+    next = ballots > 0 && ballots < limit ? (others.find((id) => preferred.includes(id)) ?? others[0]) : undefined;
+  return ids.filter((id) => small.includes(id) || id === next);
+}
+
+/** The groups that the list of a sealed anonymous round merges. @param {Context} context @param {Item} item @param {Round} round */
+export function mergedAtClose({ groups, limit }, item, round) {
+  if (groups.size === 0) return [];
+  const counts = votersByGroup(round),
+    ballotsOf = (/** @type {string} */ id) => counts.get(id) ?? 0,
+    ids = [...[...counts.keys()].filter((id) => !groups.has(id)).sort(), ...groups.keys()].filter(ballotsOf),
+    small = ids.filter((id) => ballotsOf(id) < limit);
+  return withNextSmallest(
+    ids,
+    small,
+    ballotsOf,
+    limit,
+    round.merged_groups ?? item.rounds[round.round - 2]?.merged_groups,
+  );
+}
+
+/** Whether a ballot of one of these groups may count for more than one of another. @param {Item} item @param {string[]} ids */
+export function weighDifferently({ params }, ids) {
+  const weights = ids.map((id) => String(exact(own(params.group_weights, id) ?? 1)));
+  return weights.length > 1 && (params.group_mode === 'share' || new Set(weights).size > 1);
+}
+
+/** @param {Context} context @param {Round} round a sealed one @param {string[]} ids @param {(id: string) => number} ballotsOf */
+function sealedGroupsToMerge({ limit }, { merged_groups = [] }, ids, ballotsOf) {
+  if (limit <= 1) return [];
+  const small = ids.filter((id) => merged_groups.includes(id) || ballotsOf(id) < limit);
+  return withNextSmallest(ids, small, ballotsOf, limit);
 }
 
 /** @param {Context} context @param {string[]} ids @param {(id: string) => number} ballotsOf @param {number} hands */
@@ -68,17 +113,18 @@ function groupsToMerge({ merge_order, limit }, ids, ballotsOf, hands) {
   return ids.filter((id) => merged.includes(id));
 }
 
-/** @param {Context} context @param {Item} item @param {import('./replay.js').Round} round @returns {ShownGroup[]} */
+/** @param {Context} context @param {Item} item @param {Round} round @returns {ShownGroup[]} */
 export function shownGroups(context, item, round) {
   if (!hasGroupResults(context, item)) return [];
   const counts = ballotsByGroup(round),
     ballotsOf = (/** @type {string} */ id) => counts.get(id) ?? 0,
     ids = [...new Set([...context.groups.keys(), ...[...counts.keys()].sort()])],
-    merged = groupsToMerge(context, ids, ballotsOf, handsOf(round)),
-    weights = merged.filter(ballotsOf).map((id) => String(exact(own(item.params.group_weights, id) ?? 1)));
+    merged = round.sealed
+      ? sealedGroupsToMerge(context, round, ids, ballotsOf)
+      : groupsToMerge(context, ids, ballotsOf, handsOf(round));
   if (merged.length === ids.length) return [];
   // The weighted total and the unweighted merged result could be solved for each group.
-  if (weights.length > 1 && (item.params.group_mode === 'share' || new Set(weights).size > 1)) return [];
+  if (weighDifferently(item, merged.filter(ballotsOf))) return [];
   const lists = [...ids.filter((id) => !merged.includes(id)).map((id) => [id]), merged];
   return nameGroups(
     context,
@@ -87,7 +133,7 @@ export function shownGroups(context, item, round) {
   );
 }
 
-/** @param {Context} context @param {import('./replay.js').Round} round @param {string[][]} lists groups that are counted together @returns {ShownGroup[]} */
+/** @param {Context} context @param {Round} round @param {string[][]} lists groups that are counted together @returns {ShownGroup[]} */
 function nameGroups({ limit }, round, lists) {
   const counts = ballotsByGroup(round);
   return lists.map((groups) => {

@@ -23,7 +23,7 @@ export function exclude(item, entry, limit) {
   // A later round of a Delphi vote is compared with this one.
   const now = item.rounds[item.rounds.length - 1];
   if (item.method === 'delphi' && round !== now && !now.sealed) return 'bad-act';
-  if (round?.sealed) return excludeSealed(round, entry, without);
+  if (round?.sealed) return excludeSealed(item, round, entry, without);
   if (round?.status !== 'closed' || (entry.since === undefined ? round.excluded.size : without.size) === 0)
     return 'bad-act';
   if ([...without].some((voter) => !round.ballots.has(voter))) return 'bad-act';

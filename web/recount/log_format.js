@@ -1,6 +1,8 @@
 // The log versions that the recount in JavaScript can replay; see include/sawt/log_format.hpp.
 
-export const LOG_FORMAT_MAX = 10;
+export const LOG_FORMAT_MAX = 11;
+/** The version that seals anonymous ballots. The counting rules of earlier ones differ in a few places. */
+export const SEALED_ANONYMOUS_FORMAT = 11;
 
 export const ENTRY_TYPES = new Set(
   [

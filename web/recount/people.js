@@ -1,6 +1,6 @@
 // The attendance that screens and documents give for a round: how many voted, and out of how many. Pure.
 
-import { ballotsByGroup, addTo, attendanceOf, membersOf } from './attendance.js';
+import { addTo, attendanceOf, membersOf, votersByGroup } from './attendance.js';
 import { ballotsOf, eligibleOf, handsOf, papersOf, quorumOf, rulesIn, towardsQuorum } from './round.js';
 import { unfinishedPiles } from './piles.js';
 
@@ -53,7 +53,7 @@ function peopleIn({ context, items }, item, round) {
     };
   const people = (round.status === 'closed' && round.people) || peopleNow(items.values(), context);
   if (round.excluded.size === 0) {
-    const fits = [...ballotsByGroup(round)].every(([group, n]) => n <= (people.groups?.get(group) ?? 0));
+    const fits = [...votersByGroup(round)].every(([group, n]) => n <= (people.groups?.get(group) ?? 0));
     return fits && handsOf(round) === 0 ? people : { ...people, groups: undefined };
   }
   const in_time = [...context.participants.values()].filter(({ came }) => came < (round.excluded_since ?? 0)).length;

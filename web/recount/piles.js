@@ -39,7 +39,9 @@ function fitsCards({ has_cards, cards }, round, papers) {
         (card.is_on_paper && (card.was_marked_unused || Number(card.mode_changed) < Number(round.first_opened))),
     );
   if (papersOf(round) + papers.length > usable.length || ballotsOf(round) + papers.length > valid.length) return false;
-  const earlier = [...round.ballots].filter(([voter]) => is_only || voter.startsWith('paper/')).map(([, kept]) => kept),
+  const earlier = [...votersOf(round)]
+      .filter(([voter]) => is_only || voter.startsWith('paper/'))
+      .map(([, kept]) => kept),
     all = [...earlier, ...papers];
   /** @param {{group?: string}[]} list @param {string} id */
   const inGroup = (list, id) => list.filter(({ group }) => group === id).length;
@@ -84,7 +86,7 @@ export function changePile(context, item, round, entry) {
   papers.forEach(({ ballot, group = '' }, at) => {
     const voter = `paper/${entry.pile}/${at + 1}`;
     if (entry.state !== 'added') votersOf(round).delete(voter);
-    else if (round.sealed) round.sealed.add(voter);
+    else if (round.sealed) round.sealed.set(voter, { group });
     else round.ballots.set(voter, { ballot, group });
   });
   forgetCount(round);

@@ -4,6 +4,7 @@
 
 import { joinedBytes, toBase64 } from '../shared/bytes.js';
 import { createTree, shortCode } from '../shared/merkle.js';
+import { addToList } from './ballot_list.js';
 import { needsNewerVersion } from './log_format.js';
 import { followMeeting } from './meeting.js';
 import { act, made } from './commands.js';
@@ -13,20 +14,24 @@ import { exceedsCards, joinWithCard, noCards } from './cards.js';
 import { headOf, withWordLanguages } from './settings.js';
 import { sheetFault } from './projects.js';
 import { isValid } from './round.js';
-import { forgetCount, open, seal } from './sealed.js';
+import { forgetCount, seal } from './sealed.js';
 
 const NAME_BYTES_MAX = 320;
 
 /** @typedef {import('../shared/wire.js').T} T */
-/** @typedef {{ballot: Record<string, unknown>, group: string, entry?: number}} Standing */
+/** @typedef {{ballot: Record<string, unknown>, group: string, entry?: number, before?: number}} Standing `before` is the voter's `n` in the previous round's list */
 /**
  * @typedef {object} Round
  * @property {number} round
  * @property {'waiting'|'open'|'closed'} status
- * @property {Map<string, Standing>} ballots the last one of each voter; in a sealed round those that are opened
- * @property {Set<string>} [sealed] the voters of a round whose ballots come sealed
+ * @property {Map<string, Standing>} ballots the last one of each voter; in a sealed round those that are opened, by their `n`
+ * @property {Map<string, {group: string}>} [sealed] the voters of a round whose ballots come sealed
  * @property {number} to_open how many of them are opened after the close
  * @property {string} newest_code of those that are
+ * @property {Map<string, number>} [to_list] how many are still to be opened, by the `group` of their entries
+ * @property {string[]} [merged_groups] at its last close, if it is sealed and anonymous
+ * @property {boolean} [is_final] it is sealed and its key is gone, so it cannot be reopened
+ * @property {boolean} [was_annulled_unread] it is secret and was annulled while open, so none of its ballots is decrypted
  * @property {number} [withheld_under] the minimum that its secret ballots did not reach, so that none is decrypted
  * @property {number} superseded ballots that the same voter replaced
  * @property {number} refused ballots that the server refused before they reached the log
@@ -101,7 +106,7 @@ const NAME_BYTES_MAX = 320;
  * @property {import('../shared/wire.js').Secrecy} secrecy
  */
 /** @typedef {{entry: number, type: string, item?: string, reason: string}} Refusal */
-/** @typedef {import('./settings.js').Head & {participants: Map<string, {group: string, came: number, chose: number, on_tablet: boolean}>, merge_order: {group: string, size: number}[], locked: boolean, has_opened: boolean, archived: boolean, named: Set<string>, ids: Set<string>, cards: import('./cards.js').Cards}} Context `came`: the entry by which they joined; `chose`: when they chose their group */
+/** @typedef {import('./settings.js').Head & {version: number, participants: Map<string, {group: string, came: number, chose: number, on_tablet: boolean}>, merge_order: {group: string, size: number}[], locked: boolean, has_opened: boolean, archived: boolean, named: Set<string>, ids: Set<string>, cards: import('./cards.js').Cards}} Context `came`: the entry by which they joined; `chose`: when they chose their group */
 /** @typedef {{line: number, reason: 'not-json'|'out-of-order'|'no-workshop'|'other-leaf'|'other-root'}} Fault */
 /**
  * @typedef {object} Recount
@@ -147,6 +152,7 @@ export function createReplay(upTo = Infinity, observe) {
   /** @type {Context} */
   const context = {
     ...headOf({}),
+    version: 1,
     participants: new Map(),
     merge_order: [],
     locked: false,
@@ -250,6 +256,7 @@ function apply(book, context, entry, code) {
   if (entry.type === 'workshop') {
     if (book.code !== '') return 'bad-act';
     book.code = entry.code;
+    context.version = entry.format ?? 1;
     book.title = entry.agenda.title;
     book.is_sample = entry.agenda.sample === true;
     Object.assign(context, headOf(entry.agenda));
@@ -257,7 +264,10 @@ function apply(book, context, entry, code) {
       book.items.set(what.id, followMeeting(book, context, made(withWordLanguages(what, context), context.weights)));
     return null;
   }
-  if (entry.type === 'format') return null;
+  if (entry.type === 'format') {
+    context.version = Math.max(context.version, entry.version);
+    return null;
+  }
   if (context.archived && entry.type !== 'unarchive') return refuseArchived(context, entry);
   if (entry.type === 'join') {
     const refused = context.has_cards
@@ -276,7 +286,7 @@ function apply(book, context, entry, code) {
     return null;
   }
   if (entry.type === 'ballot' || entry.type === 'sealed') return cast(book, context, entry);
-  if (entry.type === 'opened') return open(book.items.get(entry.item), entry, code);
+  if (entry.type === 'opened') return addToList(book.items.get(entry.item), entry, code);
   if (isQuestion(entry)) return useId(context, questionKey(entry)) ? null : 'used-id';
   return act(book, context, entry, code);
 }
@@ -326,7 +336,10 @@ function cast(book, context, entry) {
   if (round.status !== 'open') return round.status === 'closed' ? 'closed' : 'not-open';
   if (round.paper === 'only' && entry.channel !== 'tablet') return 'on-paper';
   if (exceedsCards(context, item, entry.voter)) return 'card-needed';
-  const reason = entry.type === 'sealed' ? seal(round, entry) : take(context, item, round, entry);
+  const reason =
+    entry.type === 'sealed'
+      ? (voterFault(context, item, entry) ?? seal(round, entry))
+      : take(context, item, round, entry);
   if (reason === null) round.on_tablet[entry.channel === 'tablet' ? 'add' : 'delete'](entry.voter);
   return reason;
 }

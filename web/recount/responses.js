@@ -3,7 +3,7 @@
 import { isReasonCategory, termOf } from './methods/count.js';
 import { own } from './numbers.js';
 import { countBallot } from './round.js';
-import { isHidden } from './sealed.js';
+import { isHidden, isUnread } from './sealed.js';
 
 export const TEXTS_MAX = 100;
 
@@ -30,8 +30,9 @@ export function hideResponse(item, { type, word, text, state }) {
 /** The terms of each logged ballot. Sorting alternates with voting, so no step may count the round. @type {WeakMap<object, string[]>} */
 const ballot_terms = new WeakMap();
 
-/** Whether a counted ballot or a flip chart has the term, hidden or not. @param {Item} item @param {Round} round @param {string} term */
+/** Whether a counted ballot or a flip chart has the term, hidden or not. Only the server can tell while the ballots are sealed. @param {Item} item @param {Round} round @param {string} term */
 export function isWritten(item, round, term) {
+  if (isUnread(round)) return true;
   round.terms ??= new Set(
     [...round.ballots].flatMap(([voter, cast]) => {
       if (round.excluded.has(voter)) return [];

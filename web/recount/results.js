@@ -12,7 +12,7 @@ import { withholdNumbers } from './histogram.js';
 import { noticesOf } from './notices.js';
 import { applyCategories, mergedIn } from './responses.js';
 import { ballotsOf, channelsOf, countRound, shiftOf, total } from './round.js';
-import { isHidden } from './sealed.js';
+import { isHidden, isUnread } from './sealed.js';
 import { topicsIn } from './topics.js';
 
 /** @typedef {import('./methods/count.js').Result} Result */
@@ -80,7 +80,7 @@ function describeResult({ context }, item, round, present) {
 }
 
 /**
- * A secret round has no result until all its ballots are decrypted.
+ * A sealed or secret round has no result until it is closed and all its ballots are decrypted.
  * @param {Recount} book @param {Item} item @param {Round} round
  */
 export function describeRound(book, item, round) {
@@ -98,7 +98,7 @@ export function describeRound(book, item, round) {
     voters: present.all,
     attendance: attendanceIn(book, item, round),
     notices: noticesOf(book, item, round),
-    ...(isHidden(item, round) ? {} : describeResult(book, item, round, present.groups)),
+    ...(isHidden(item, round) || isUnread(round) ? {} : describeResult(book, item, round, present.groups)),
   };
 }
 

@@ -161,9 +161,13 @@ export function countRound(item, round, groups, changes) {
 
 /** How each option's ratings moved since the round before, in a Delphi vote. @param {Item} item @param {Round} round */
 export function shiftOf(item, round) {
-  if (item.method !== 'delphi' || round.round === 1 || round.sealed) return undefined;
-  const rounds = [item.rounds[round.round - 2], round].map((one) => ({
-    ballots: included(one).map(([voter, { ballot, group }]) => asBallot(ballot, group, voter)),
+  const previous = item.rounds[round.round - 2];
+  if (item.method !== 'delphi' || !previous) return undefined;
+  if (round.sealed && (!previous.sealed || item.secrecy === 'secret')) return undefined;
+  const rounds = [previous, round].map((one) => ({
+    ballots: included(one).map(([voter, { ballot, group, before }]) =>
+      asBallot(ballot, group, one === round && round.sealed ? before?.toString() : voter),
+    ),
   }));
   return count({ ...fileOf(item, []), rounds }).shifts[0];
 }

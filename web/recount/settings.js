@@ -1,5 +1,7 @@
 // Groups and settings of a workshop as its log tells them, and what may not change of them once people have chosen or voted. Pure.
 
+import { votersOf } from './sealed.js';
+
 /** @typedef {import('../shared/wire.js').T} T */
 /** @typedef {import('./replay.js').Item} Item */
 /**
@@ -47,7 +49,7 @@ export function headOf({ groups, settings, languages, meeting, head_count }, bef
  */
 export function headFault(old, next, items, settled, fresh) {
   const rounds = items.flatMap((item) => item.rounds),
-    voted = rounds.some(({ ballots, hands, sealed }) => ballots.size + hands.size + (sealed?.size ?? 0) > 0);
+    voted = rounds.some((round) => votersOf(round).size + round.hands.size > 0);
   if (next.limit < old.limit && voted) return true;
   if (next.has_cards !== old.has_cards && (old.participants.size + old.cards.all.length > 0 || voted)) return true;
   if (old.cards.all.some(({ group }) => group !== '' && !next.groups.has(group))) return true;
@@ -57,7 +59,7 @@ export function headFault(old, next, items, settled, fresh) {
   if (fresh) return old.participants.size > 0 || voted || rounds.some(({ status }) => status === 'open');
   // Someone who lost their card, and a ballot that is excluded, no longer count for a group.
   const members = [...old.participants].filter(([id]) => !old.has_cards || old.cards.held.has(id)),
-    counted = rounds.flatMap(({ ballots, excluded }) => [...ballots].filter(([voter]) => !excluded.has(voter))),
+    counted = rounds.flatMap((round) => [...votersOf(round)].filter(([voter]) => !round.excluded.has(voter))),
     chosen = new Set([...members, ...counted].map(([, { group }]) => group));
   if ([...old.groups].some(([id, name]) => chosen.has(id) && !keepsWords(next.groups.get(id), name))) return true;
   return (

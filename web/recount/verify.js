@@ -38,7 +38,7 @@ function joined(verdicts) {
 export async function verify({ results, log, displayed }, progress = () => {}) {
   const shown = JSON.parse(await results.text()),
     nothing = { problem: '', verdicts: [], book: null };
-  // While a secret vote is open the log ends at its opening, but the results go on.
+  // While an unsealed secret vote of the oldest releases is open, the log ends at its opening, but the results go on.
   if (shown.log_until !== undefined) return { ...nothing, status: 'withheld' };
   const is_incomplete = displayed?.votes.some(({ rounds }) => rounds.some(({ tally }) => tally.short));
   if (shown.counting || is_incomplete) return { ...nothing, status: 'failed', problem: 'counting' };

@@ -75,7 +75,7 @@ test('an answer that is only a non-breaking space can be corrected', () => {
   assert.deepEqual(replay(log([...opened, sheet('\u00a0', '1'), correction]).join('\n')).refusals, []);
 });
 
-test('version 11 of the log needs a newer Sawt, and version 10 does not', () => {
-  assert.equal(replay(log([{ type: 'format', version: 11 }]).join('\n')).newer, 2);
-  assert.equal(replay(log([{ type: 'format', version: 10 }]).join('\n')).newer, 0);
+test('version 12 of the log needs a newer Sawt, and version 11 does not', () => {
+  assert.equal(replay(log([{ type: 'format', version: 12 }]).join('\n')).newer, 2);
+  assert.equal(replay(log([{ type: 'format', version: 11 }]).join('\n')).newer, 0);
 });
