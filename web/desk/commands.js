@@ -24,6 +24,7 @@ import {
   ARMED_MS,
   ARMED_WARNING_MS,
   canLock,
+  canReopen,
   currentItem,
   hasPlan,
   isArmed,
@@ -182,7 +183,7 @@ export function createCommands(desk, dialogs) {
     };
     // Present has Reopen among the controls of its current item.
     const has_button = desk.ui.mode === 'present' && currentItem(desk.state, desk.ui)?.id === id;
-    if (answer.done && holds() && item.secrecy !== 'secret' && !has_button)
+    if (answer.done && holds() && canReopen(desk.state.items[id]) && !has_button)
       desk.notices.offer(
         isByTables(item) ? 'closed_now_tables' : 'closed_now',
         { title: desk.i18n.pick(item.title).text },

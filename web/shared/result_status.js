@@ -14,12 +14,22 @@ export const isWithheld = (tally) => tally?.result?.decision?.is === 'withheld';
 /** Raised hands are not secret, so they do not help to reach the minimum. @param {MaybeTally} tally */
 export const secretBallotsIn = (tally) => (tally?.ballots ?? 0) - (tally?.channels?.hands ?? 0);
 
-/** The same before the reveal, when the room knows only the turnout of the closed round. @param {State} state @param {Item | null} item @param {MaybeTally} tally */
-export const staysHidden = ({ workshop }, item, tally) =>
-  item?.secrecy === 'secret' &&
-  !item.params?.reasons &&
-  secretBallotsIn(tally) > 0 &&
-  secretBallotsIn(tally) < (workshop?.group_limit ?? 1);
+/**
+ * The same before the reveal, when the room knows only the turnout. A round has no check code while it is being counted.
+ * @param {State} state @param {Item | null} item @param {MaybeTally} tally
+ */
+export function staysHidden({ workshop }, item, tally) {
+  const record = tally && item?.rounds?.[tally.round - 1],
+    ballots = secretBallotsIn(tally),
+    are_few = ballots > 0 && ballots < (workshop?.group_limit ?? 1) && !item?.params?.reasons;
+  return item?.secrecy === 'secret' && are_few && !!record?.check && !record.totals;
+}
+
+/** Why a withheld round has no result, and whether it can still get one. @param {I18n} i18n @param {Item} item @param {number} round */
+export function withheldText(i18n, item, round) {
+  const record = item.rounds?.[round - 1];
+  return i18n.t(record?.final || record?.void || round !== item.round ? 'stays_hidden' : 'too_few_yet');
+}
 
 /** Whether ballots count by the weight of their group. @param {{method?: string, params?: Record<string, any>} | null} item @param {import('./wire.js').Group[]} groups of the workshop */
 export function isWeighted(item, groups) {

@@ -9,6 +9,9 @@ export const SECRECIES = ['secret', 'pseudonymous', 'named'];
 /** @param {{secrecy?: Secrecy}|null|undefined} item @returns {Secrecy} */
 export const secrecyOf = (item) => item?.secrecy ?? 'pseudonymous';
 
+/** Group work is signed by its groups. @param {{secrecy?: Secrecy, method?: string}} item */
+export const hasAnonymousBallots = (item) => secrecyOf(item) === 'pseudonymous' && item.method !== 'sheets';
+
 /** A secret vote that is open: nobody sees what it comes to before it is closed. @param {Item|null|undefined} item */
 export const isSealed = (item) => secrecyOf(item) === 'secret' && item?.status === 'open';
 

@@ -1,11 +1,13 @@
 // Warns that reissued cards cannot vote in the open round, and offers to repeat a decision before it has an outcome.
 
+import { hasAnonymousBallots } from '../../shared/secrecy.js';
 import { Button } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { confirmDialog } from '../components/dialog.jsx';
 import { stockReason } from '../present/annul_round.js';
 import { repeatCommand } from '../present/vote_again.js';
 import { askOrThrow } from '../state/ask.js';
+import { hasUncountedSecrets } from '../state/ui.js';
 
 /** Trying again after a failure continues, and never annuls a later round. @param {Desk} desk @param {Item} vote */
 async function repeatRound(desk, vote) {
@@ -23,7 +25,13 @@ export function BlockedCards({ vote, text }) {
     confirmDialog(desk, {
       name: 'repeat-round',
       title,
-      text: t('cards_blocked_repeat'),
+      text: [
+        t('cards_blocked_repeat'),
+        hasAnonymousBallots(vote) && t('cards_blocked_compare'),
+        hasUncountedSecrets(desk.state, vote, vote.round) && t('secret_never_counted'),
+      ]
+        .filter(Boolean)
+        .join(' '),
       tone: 'danger',
       run: () => repeatRound(desk, vote),
     });

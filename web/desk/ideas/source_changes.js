@@ -45,10 +45,16 @@ export function sourceOf(state, { runoff_of, carries, based_on, options = [] }) 
   return state.items[id ?? ''];
 }
 
-/** Its source, while that has yet to be held or finished. @param {State} state @param {Item} item @returns {Item | undefined} */
+/** A closed round gets its check code once all its ballots are listed. @param {Item} item */
+function isBeingCounted({ rounds, round }) {
+  const record = rounds?.[round - 1];
+  return !!record?.ballots && !record.check && !record.totals;
+}
+
+/** Its source, while that has yet to be held, finished or counted. @param {State} state @param {Item} item @returns {Item | undefined} */
 export function pendingSource(state, item) {
   const source = sourceOf(state, item);
-  return source?.status === 'closed' ? undefined : source;
+  return source?.status === 'closed' && !isBeingCounted(source) ? undefined : source;
 }
 
 /** The items that take their options from this one. @param {State} state @param {Item} source */

@@ -72,6 +72,7 @@ function ThosePresent({ opened, proxies }) {
     is_valid = present >= Math.max(attendance.voted, 1) && present <= most,
     { majority = '1/2', majority_rule, majority_of } = item.params ?? {},
     is_for_majority = majority_of === 'present',
+    has_too_few = hasTooFewToClose(state, item, is_valid ? present : undefined),
     lacks_quorum = attendance.quorum_of ? is_valid && present < (attendance.quorum ?? 0) : lacksQuorum(state, item);
 
   async function close() {
@@ -115,9 +116,9 @@ function ThosePresent({ opened, proxies }) {
         onChange={setEntered}
       />
       <Note class="warning" data-part="left" text={is_known && !!attendance.missing && t('present_may_have_left')} />
-      <Note class="warning" text={lacks_quorum && noQuorumWarning(i18n, item)} />
+      <Note class="warning" text={lacks_quorum && noQuorumWarning(i18n, item, has_too_few)} />
       <Note class="warning" text={!!attendance.exposed_phones && t('close_exposes_phones')} />
-      <Note class="warning" text={hasTooFewToClose(state, item) && t('stays_hidden')} />
+      <Note class="warning" text={has_too_few && t('too_few_yet')} />
       <Note
         class="warning"
         text={!!attendance.blocked_cards && t('cards_blocked', { count: attendance.blocked_cards })}

@@ -85,7 +85,7 @@ export function askAboutPiles(desk, item) {
     text: sentences(
       t('paper_unfinished', { count: uncountedPapers(item) }),
       t('paper_close_text'),
-      hasTooFewToClose(desk.state, item) && t('stays_hidden'),
+      hasTooFewToClose(desk.state, item) && t('too_few_yet'),
     ),
     actions: [
       {

@@ -14,25 +14,15 @@ import { ballotsIn, pilesOf } from './rounds.js';
 /** What to know before so many papers are added. @param {{item: Item, count: number}} props */
 export function PileWarnings({ item, count }) {
   const { t, state, role } = useDesk(),
-    { group_limit = 1 } = state.workshop ?? {},
     { of = 0, recorded = 0 } = state.room.attendance ?? {};
   const total = ballotsIn(state, item) + count,
     people = isPresent(state.room.attendance) ? of : isPaperOnly(item) ? recorded : 0,
     sum = t('pile_total', { total });
-  return (
-    <>
-      {role === 'facilitator' &&
-        (people > 0 && total > people ? (
-          <Note class="warning" data-part="too-many-papers" text={`${sum} ${t('pile_exceeds', { people })}`} />
-        ) : (
-          <Note text={sum} />
-        ))}
-      <Note
-        class="warning"
-        data-part="small-pile"
-        text={item.secrecy !== 'secret' && count < group_limit && t('pile_small')}
-      />
-    </>
+  if (role !== 'facilitator') return null;
+  return people > 0 && total > people ? (
+    <Note class="warning" data-part="too-many-papers" text={`${sum} ${t('pile_exceeds', { people })}`} />
+  ) : (
+    <Note text={sum} />
   );
 }
 

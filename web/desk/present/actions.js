@@ -6,7 +6,7 @@ import { isByTables } from '../../shared/projects.js';
 import { asksForReasons } from '../../shared/reasons.js';
 import { currentRound, describeRound } from '../../shared/current_round.js';
 import { isWithheld } from '../../shared/result_status.js';
-import { isSealed } from '../../shared/secrecy.js';
+import { hasAnonymousBallots, isSealed } from '../../shared/secrecy.js';
 import { tallyOf } from '../../shared/store.js';
 import { TIE_BREAK_ONLY, ballotOf, ballotsFor, beginCarry, changesIn, isCut, needsCosts } from '../ideas/carry.js';
 import { isCarryPending } from '../ideas/carry_commands.js';
@@ -28,7 +28,7 @@ import { collectsIdeas, hasBoard } from '../board/rules.js';
 import { closingWarning } from '../state/closing.js';
 import { canReopen, isArmed, isCarrying, isLocked, isWritten, roundOf, takesHands } from '../state/ui.js';
 import { verbOf } from '../state/verbs.js';
-import { hasTooFewToClose, hasTooFewToOpen } from '../state/warnings.js';
+import { hasTooFewToClose } from '../state/warnings.js';
 import { stepPastPoll, upcomingStep } from './next_step.js';
 import { voteAgainChoices, voteAgainLabel } from './vote_again.js';
 
@@ -54,8 +54,8 @@ function appearanceOf(desk, item, next) {
     { t } = i18n,
     target = state.items[next.item];
   if (next.do === 'open') {
-    const usual = describeRound(target, target.round).is_numbered ? 'act_open_round' : verbOf(target, 'act_open'),
-      label = t(hasTooFewToOpen(state, target) ? 'open_anyway' : usual, { n: target.round }),
+    const key = describeRound(target, target.round).is_numbered ? 'act_open_round' : verbOf(target, 'act_open'),
+      label = t(key, { n: target.round }),
       detail = target.seconds ? t('with_countdown', { time: i18n.clock(target.seconds * 1000) }) : undefined;
     return { act: 'open', icon: 'play', label, detail: opensOnPaper(state, target) ? t('paper_opens') : detail };
   }
@@ -131,7 +131,7 @@ function closing({ i18n, state, ui, clock }, item) {
   const detail = missingWords(i18n, state, item);
   if (!isArmed(ui, item, clock())) return { label: i18n.t(verbOf(item, 'act_close')), detail };
   if (hasTooFewToClose(state, item))
-    return { tone: 'warn', label: i18n.t('close_anyway'), detail: i18n.t('stays_hidden') };
+    return { tone: 'warn', label: i18n.t('close_anyway'), detail: i18n.t('too_few_yet') };
   return { tone: 'warn', label: i18n.t('act_close_sure'), detail: closingWarning(i18n, state, item) };
 }
 
@@ -298,11 +298,15 @@ export function roundActs(desk, item, round) {
   acts.push(change);
   if (isNumberQuestion(item) && record.status === 'closed' && record.ballots > 0)
     acts.push(explained('limit', 'warn', () => dialogs.typingErrors(item)));
-  // Excluding card holders from an anonymous vote would show how they voted, so the server refuses it.
-  const is_barred = desk.state.workshop?.admission === 'cards' && item.secrecy === 'pseudonymous' && !isByTables(item),
-    can_exclude = (record.ballots > 0 && !is_barred) || record.excluded;
+  const is_anonymous = hasAnonymousBallots(item),
+    // The server does not say when card holders joined, because that would link them to anonymous ballots.
+    can_lock_out = round === item.round && desk.state.workshop?.admission !== 'cards',
+    has_late_joiners = record.excluded || (record.ballots > 0 && (!is_anonymous || can_lock_out));
   // Whose the ballots of a secret vote are, nobody knows after its close.
-  if (record.status === (item.secrecy === 'secret' ? 'open' : 'closed') && can_exclude)
-    acts.push(explained('late', 'lock', () => dialogs.latecomers(item)));
+  if (record.status === (item.secrecy === 'secret' ? 'open' : 'closed') && has_late_joiners)
+    acts.push({
+      ...explained(is_anonymous ? 'lock_out' : 'late', 'lock', () => dialogs.latecomers(item)),
+      act: 'late',
+    });
   return [...acts, explained('void', 'cross', () => dialogs.annul(item))];
 }

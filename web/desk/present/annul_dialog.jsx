@@ -5,7 +5,7 @@ import { useDesk } from '../components/context.js';
 import { Dialog } from '../components/dialog.jsx';
 import { Checkbox, TextField } from '../components/fields.jsx';
 import { askOrThrow } from '../state/ask.js';
-import { roundOf, viewedRound } from '../state/ui.js';
+import { hasUncountedSecrets, roundOf, viewedRound } from '../state/ui.js';
 
 /** @param {{item: Item}} props */
 export function AnnulDialog({ item }) {
@@ -23,7 +23,8 @@ export function AnnulDialog({ item }) {
   ];
   const [{ option, reason }, setTarget] = useState(targets[0]),
     [text, setText] = useState(i18n.pick(reason).text);
-  const command = { item: item.id, round, option };
+  const command = { item: item.id, round, option },
+    is_irreversible = option === undefined && hasUncountedSecrets(desk.state, item, round);
   async function annul() {
     if (text.trim() === '') throw new Error(t('void_no_reason'));
     await askOrThrow(desk, { do: 'void', ...command, text: text.trim() });
@@ -34,15 +35,16 @@ export function AnnulDialog({ item }) {
       title={t('void_title')}
       actions={[
         { act: 'cancel', label: t('void_leave') },
-        reason !== undefined && {
-          act: 'void-restore',
-          label: t('void_restore'),
-          run: () => askOrThrow(desk, { do: 'restore', ...command }),
-        },
+        reason !== undefined &&
+          !is_irreversible && {
+            act: 'void-restore',
+            label: t('void_restore'),
+            run: () => askOrThrow(desk, { do: 'restore', ...command }),
+          },
         { act: 'void-sure', label: t('void_sure'), tone: 'danger', run: annul },
       ]}
     >
-      <p class="soft">{t('void_text')}</p>
+      <p class={is_irreversible ? 'warning' : 'soft'}>{t(is_irreversible ? 'secret_never_counted' : 'void_text')}</p>
       <fieldset class="plain field">
         <legend>{t('void_what')}</legend>
         {targets.map((target) => (

@@ -8,14 +8,12 @@ import { afterRunoffs } from '../editor/item_place.js';
 import { isEditable } from '../state/ui.js';
 
 /**
- * The commands, in order: close the vote, add its copy, and point the votes that wait for its outcome at the copy.
+ * The commands, in order: add the closed vote's copy, and point the votes that wait for its outcome at the copy.
  * @param {State} state @param {Item} item @param {string} id of the copy
  * @returns {Act[]}
  */
 export function askAgainActs(state, item, id) {
   const dependants = itemsInOrder(state).filter((other) => other.carries === item.id && isEditable(state, other));
-  /** @type {Act[]} */
-  const closing = item.status === 'open' ? [{ do: 'close', item: item.id }] : [];
   /** @type {Act[]} */
   const relinking = dependants.map((other) => ({
     do: 'replace',
@@ -23,7 +21,7 @@ export function askAgainActs(state, item, id) {
     what: definitionOf(other, { carries: id }),
   }));
   const what = derivedVote(item, { id, secrecy: 'pseudonymous' }, { groups: state.workshop?.groups });
-  return [...closing, { do: 'add', after: afterRunoffs(state, item.id), what }, ...relinking];
+  return [{ do: 'add', after: afterRunoffs(state, item.id), what }, ...relinking];
 }
 
 /** Opens the copy. Stops at the first refusal, which the console shows. @param {Desk} desk @param {Item} item */

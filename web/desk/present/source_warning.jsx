@@ -33,7 +33,9 @@ export function SourceWarning() {
     return <Banner data-warning="source_open" text={t('warning_source_open', { title })} />;
   const gets_nothing = !source || !(pendingSource(state, item) || isToCarry(state, source)),
     empty = [item, ...dependantsOf(state, item)].find(
-      (one) => isWaitingForOptions(one) && (one === item ? gets_nothing : isAnnounced(item) && !isToCarry(state, item)),
+      (one) =>
+        isWaitingForOptions(one) &&
+        (one === item ? gets_nothing : isAnnounced(item) && !pendingSource(state, one) && !isToCarry(state, item)),
     );
   if (empty) {
     const edit = { act: 'enter-options', label: t('enter_options'), run: () => dialogs.edit(empty) };

@@ -1,6 +1,7 @@
 // Asks why a vote is held again, because the answer decides whether the earlier result still counts.
 
 import { useState } from 'preact/hooks';
+import { isVoid } from '../../shared/annulled.js';
 import { currentRound } from '../../shared/current_round.js';
 import { languageName } from '../../shared/language_choice.js';
 import { openCleanStart } from '../checklist/clean_start.jsx';
@@ -13,7 +14,7 @@ import { definitionOf } from '../editor/item_definition.js';
 import { isEqual } from '../editor/merge_edit.js';
 import { tidy } from '../prepare/texts.js';
 import { askOrThrow } from '../state/ask.js';
-import { canReopen, hasBallots, isWritten } from '../state/ui.js';
+import { canReopen, hasBallots, hasUncountedSecrets, isWritten } from '../state/ui.js';
 import { verbOf } from '../state/verbs.js';
 import { reopen } from './actions.js';
 import { stockReason } from './annul_round.js';
@@ -95,7 +96,8 @@ export function VoteAgainDialog({ item }) {
     lines = entries.map(({ text }) => text),
     title = t(voteAgainLabel(state, state.items[item.id] ?? item)),
     asks_reason = annuls && !!choice && choice !== 'round' && needsTypedReason(item),
-    ballots = ballotsToAnnul(state, state.items[item.id] ?? item, currentRound(item));
+    ballots = ballotsToAnnul(state, state.items[item.id] ?? item, currentRound(item)),
+    is_uncounted = !isVoid(item, item.round) && hasUncountedSecrets(state, state.items[item.id] ?? item, item.round);
 
   /** @param {Partial<Edit>} part */
   function change(part) {
@@ -170,7 +172,11 @@ export function VoteAgainDialog({ item }) {
         { act: 'round-sure', label: title, tone: 'act', run: confirm },
       ]}
     >
-      {ballots > 0 && <p>{t('again_ballots', { count: ballots })}</p>}
+      {is_uncounted ? (
+        <p class="warning">{t('secret_never_counted')}</p>
+      ) : (
+        ballots > 0 && <p>{t('again_ballots', { count: ballots })}</p>
+      )}
       <fieldset class="plain field vote-again" aria-label={t('act_vote_again')}>
         {choices.map((one) => (
           <div key={one} class="stack gap-1" data-choice={one}>
@@ -208,7 +214,7 @@ export function VoteAgainDialog({ item }) {
       {asks_reason && (
         <TextField name="why" label={t('void_why')} maxlength={300} value={reason} onChange={setReason} />
       )}
-      {item.secrecy === 'secret' && (annuls || choice === 'round') && (
+      {item.secrecy === 'secret' && item.rounds?.some(({ totals }) => totals) && (
         <p class="warning">{t('round_secret_warning')}</p>
       )}
     </Dialog>

@@ -5,22 +5,22 @@ import { progressOf } from '../projects/model.js';
 import { attendanceOf, cutOffIn, missingWords } from './turnout.js';
 import { hasTooFewToClose } from './warnings.js';
 
-/** Closing it early costs little: it decides nothing, and it can be reopened, which a secret vote cannot. @param {Item} item */
+/** Closing it early costs little: it decides nothing, and it can be reopened, which a counted secret vote cannot. @param {Item} item */
 export const isPlainPoll = (item) =>
   item.kind === 'vote' && !item.decides && item.secrecy !== 'secret' && !isByTables(item);
 
 /** @param {State} state @param {Item} item */
 export const lacksQuorum = (state, item) => attendanceOf(state, item).quorum_met === false;
 
-/** @param {I18n} i18n @param {Item} item */
-export const noQuorumWarning = (i18n, item) =>
-  i18n.t(item.secrecy === 'secret' ? 'close_no_quorum_secret' : 'close_no_quorum');
+/** @param {I18n} i18n @param {Item} item @param {boolean} has_too_few it would be withheld, and so could be reopened */
+export const noQuorumWarning = (i18n, item, has_too_few) =>
+  i18n.t(item.secrecy === 'secret' && !has_too_few ? 'close_no_quorum_secret' : 'close_no_quorum');
 
 /** Why closing needs a second press. @param {I18n} i18n @param {State} state @param {Item} item */
 export function closingWarning(i18n, state, item) {
   if (attendanceOf(state, item).exposed_phones) return i18n.t('close_exposes_phones');
   if (!lacksQuorum(state, item)) return missingWords(i18n, state, item);
-  return noQuorumWarning(i18n, item);
+  return noQuorumWarning(i18n, item, hasTooFewToClose(state, item));
 }
 
 /** @param {State} state @param {Item} item */

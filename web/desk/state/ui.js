@@ -112,9 +112,18 @@ export const projectsOldRound = ({ stage }, item) =>
 /** People write in it, ideas or projects, and nobody votes. @param {Item} item */
 export const isWritten = (item) => item.form?.ballot === 'texts' || isByTables(item);
 
-/** Whether its closed round can be opened again. @param {Item} item */
-export const canReopen = (item) =>
-  !isVoid(item, item.round) && item.secrecy !== 'secret' && !roundOf(item, item.round)?.excluded;
+/** Whether its closed round can be opened again. A secret round's exclusions were made while it was open. @param {Item} item */
+export function canReopen(item) {
+  const record = roundOf(item, item.round);
+  return !isVoid(item, item.round) && !record?.final && (item.secrecy === 'secret' || !record?.excluded);
+}
+
+/** Whether it has secret ballots that nobody has counted, which annulling or repeating destroys. @param {State} state @param {Item} item @param {number} round */
+export function hasUncountedSecrets(state, item, round) {
+  const record = roundOf(item, round),
+    ballots = ballotsIn(state, item, round) - Object.values(record?.hands ?? {}).reduce((sum, n) => sum + n, 0);
+  return item.secrecy === 'secret' && ballots > 0 && !record?.totals;
+}
 
 /** @param {Item} item @param {number} round @returns {Round | null} */
 export function roundOf(item, round) {

@@ -1,52 +1,47 @@
-// Which warning applies to a vote whose secret responses would stay hidden or be exposed. Pure.
+// Which warning applies to a vote whose secret responses are withheld or would be exposed. Pure.
 
 import { isWithheld, secretBallotsIn } from '../../shared/result_status.js';
 import { itemsInOrder, tallyOf } from '../../shared/store.js';
 import { isWaitingForOptions } from './steps.js';
 import { attendanceOf } from './turnout.js';
+import { canReopen } from './ui.js';
 
 /**
  * @typedef {object} Warning
- * @property {'secret_open'|'secret_close'|'secret_timer'|'secret_papers'|'withheld'} kind
+ * @property {'secret_papers'|'too_few'|'withheld'} kind `too_few`: withheld, but it can be reopened
  * @property {Item} item the vote that it is about
  */
 
-/** @param {State} state */
-const limitOf = (state) => state.workshop?.group_limit ?? 1;
+const PRESENT_MIN = 3;
 
-/** @param {State} state @param {Item | undefined} item @param {number} count */
-const isTooFew = (state, item, count) =>
-  item?.secrecy === 'secret' && !item.params?.reasons && limitOf(state) > 1 && count < limitOf(state);
-
-/** Whether a secret vote would be withheld even if everybody in the room took part. @param {State} state @param {Item | undefined} item */
-export const hasTooFewToOpen = (state, item) => isTooFew(state, item, state.room.attendance?.of ?? Infinity);
-
-/** Whether a secret vote would be withheld if it closed now. @param {State} state @param {Item} item */
-export function hasTooFewToClose(state, item) {
-  const tally = tallyOf(state, item.id),
-    is_by_hands_only = !!tally?.ballots && secretBallotsIn(tally) === 0;
-  return !is_by_hands_only && isTooFew(state, item, secretBallotsIn(tally));
+/**
+ * Whether a secret vote would be withheld if it closed now. The rule is that of server/record/counting-rules.txt.
+ * @param {State} state @param {Item} item @param {number} [present] the number that the chair is confirming
+ */
+export function hasTooFewToClose(state, item, present) {
+  const { group_limit = 1, self_paced } = state.workshop ?? {},
+    tally = tallyOf(state, item.id),
+    ballots = secretBallotsIn(tally),
+    is_by_hands_only = !!tally?.ballots && ballots === 0;
+  if (item.secrecy !== 'secret' || item.params?.reasons || group_limit <= 1 || is_by_hands_only) return false;
+  const { voted, of = Infinity, members = state.room.cards?.valid } = attendanceOf(state, item),
+    has_whole_body = !!members && ballots >= members,
+    has_all_present = !self_paced && ballots >= PRESENT_MIN && voted >= (present ?? of);
+  return ballots < group_limit && !has_whole_body && !has_all_present;
 }
 
-/** @param {State} state @param {Item} item @param {boolean} closing the facilitator has pressed "close" once @returns {Warning | null} */
-export function warningFor(state, item, closing) {
+/** @param {State} state @param {Item} item @returns {Warning | null} */
+export function warningFor(state, item) {
   const source = isWaitingForOptions(item) ? state.items[item.carries ?? ''] : undefined;
-  if (source && needsAskingAgain(state, source)) return { kind: 'withheld', item: source };
-  // A survey's respondents come after it opens, and the dialog that ends it has its own warning.
-  if (item.kind !== 'vote' || state.workshop?.self_paced) return null;
-  const kind = item.secrecy === 'secret' ? secretWarning(state, item, closing) : null;
-  return kind && { kind, item };
+  if (source && needsAskingAgain(state, source)) return withheldWarning(source);
+  // The dialog that ends a survey has its own warning.
+  if (item.secrecy !== 'secret' || state.workshop?.self_paced) return null;
+  if (needsAskingAgain(state, item)) return withheldWarning(item);
+  return attendanceOf(state, item).exposed_phones ? { kind: 'secret_papers', item } : null;
 }
 
-/** @param {State} state @param {Item} item @param {boolean} closing @returns {Warning['kind'] | null} */
-function secretWarning(state, item, closing) {
-  if (item.status === 'waiting') return hasTooFewToOpen(state, item) ? 'secret_open' : null;
-  if (item.status === 'closed') return needsAskingAgain(state, item) ? 'withheld' : null;
-  if (attendanceOf(state, item).exposed_phones) return 'secret_papers';
-  if (!hasTooFewToClose(state, item)) return null;
-  if (closing) return 'secret_close';
-  return item.ends !== undefined && item.then === 'close' ? 'secret_timer' : null;
-}
+/** @param {Item} item @returns {Warning} */
+const withheldWarning = (item) => ({ kind: canReopen(item) ? 'too_few' : 'withheld', item });
 
 /** Withheld, and not yet repeated as an anonymous vote. @param {State} state @param {Item} item */
 function needsAskingAgain(state, item) {

@@ -16,7 +16,7 @@ const LONGEST_MS = DAYS_MAX * 86_400_000;
 /** As a datetime-local input has it. @param {number} ms */
 const localTime = (ms) => new Date(ms - new Date(ms).getTimezoneOffset() * 60_000).toISOString().slice(0, 16);
 
-/** The questions that are open or can be opened: not those that are secret and closed, or whose results were shown. @param {Desk} desk */
+/** The questions that are open or can be opened: not those that are final, or whose results were shown. @param {Desk} desk */
 export const openableQuestions = ({ state }) =>
   surveyQuestions(state).filter((item) => item.status !== 'closed' || (canReopen(item) && !item.revealed));
 

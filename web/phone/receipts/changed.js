@@ -76,7 +76,9 @@ export function createChanged(ask) {
     const [open, closed] = now.ballot.withheld
       ? ['changed_open_secret', 'changed_closed_secret']
       : ['changed_open', 'changed_closed'];
-    setText(more, i18n.t(state.items[item].status === 'open' ? open : closed));
+    const { status, secrecy } = state.items[item],
+      is_archived = now.ballot.withheld && secrecy !== 'secret'; // archiving destroys an anonymous round's key
+    setText(more, is_archived ? '' : i18n.t(status === 'open' ? open : closed));
     setText(me, i18n.t('changed_me'));
     setAttr(notice, 'data-entry', now.entry);
     if (view.firstChild !== notice) view.prepend(notice);

@@ -11,7 +11,7 @@ import { same } from '../voting.js';
 /** @typedef {import('../../shared/signed_note.js').Checkpoint} Checkpoint */
 /** @typedef {{key: string, checkpoint: string}} Known as they came; the log held at least what this checkpoint says */
 /** @typedef {'signature'|'growth'|'leaf'|'path'} Step */
-/** @typedef {{item: string, round: number, ballot: import('../../shared/wire.js').Ballot}} Secret a ballot of a secret vote that is closed, as this phone remembers it */
+/** @typedef {{item: string, round: number, ballot: import('../../shared/wire.js').Ballot}} Listed a ballot of a closed sealed round, as this phone remembers it */
 /** @typedef {'gone'|'unopened'|'unlike'|'other'|'path'|'key'|'signature'|'shrunk'|'forked'} Why */
 /**
  * @typedef {object} Outcome
@@ -21,7 +21,7 @@ import { same } from '../voting.js';
  * @property {number} [size] of the log
  * @property {number} [before] its size at the last look
  * @property {any} [proof] as it came
- * @property {string} [code] of a secret ballot, by which it was looked for
+ * @property {string} [code] of a listed ballot, by which it was looked for
  * @property {Known|null} [known] from the last look
  * @property {string} [root] that of the checkpoint, in base 64
  */
@@ -85,27 +85,27 @@ function isOf({ leaf: kept, code }, leaf) {
   return shortCode(leaf) === code && (bytes === null || sameBytes(bytes, leaf));
 }
 
-/** The code that stands over a secret ballot once it is opened: only who made its id can make it. @param {string} id */
+/** The code that stands over a ballot once it is listed: only who made its id can make it. @param {string} id */
 export const codeOf = (id) => shortCode(sha256(new TextEncoder().encode(id)));
 
-/** Whether an entry is the ballot that was sent. @param {string} line the entry @param {Uint8Array} leaf @param {Secret} secret @param {string} code */
-function isOpened(line, leaf, secret, code) {
+/** Whether an entry is the ballot that was sent. @param {string} line the entry @param {Uint8Array} leaf @param {Listed} listed @param {string} code */
+function isOpened(line, leaf, listed, code) {
   const entry = JSON.parse(line);
   return (
     sameBytes(leafHash(line), leaf) &&
-    entry.item === secret.item &&
-    entry.round === secret.round &&
+    entry.item === listed.item &&
+    entry.round === listed.round &&
     entry.code === code &&
-    same(entry.ballot, secret.ballot)
+    same(entry.ballot, listed.ballot)
   );
 }
 
 /**
- * A secret ballot is looked for by its code: the receipt was of the sealed one.
- * @param {Receipt} receipt @param {Ways} ways @param {Secret|null} [secret] @returns {Promise<Outcome>}
+ * A listed ballot is looked for by its code: the receipt was of the sealed one.
+ * @param {Receipt} receipt @param {Ways} ways @param {Listed|null} [listed] @returns {Promise<Outcome>}
  */
-export async function checkReceipt(receipt, ways, secret) {
-  const code = secret ? codeOf(receipt.secret ?? receipt.id ?? '') : undefined;
+export async function checkReceipt(receipt, ways, listed) {
+  const code = listed ? codeOf(receipt.secret ?? receipt.id ?? '') : undefined;
   /** @type {Outcome} */
   const outcome = { verdict: 'unasked', steps: {}, ...(code && { code }) };
   /** @param {Why|null} why @returns {Outcome} */
@@ -113,11 +113,11 @@ export async function checkReceipt(receipt, ways, secret) {
   try {
     // What was known before the question; by the time of the answer another look, or another tab, may have learnt of a longer log.
     const known = ways.known(),
-      proof = await (secret && code
-        ? ways.ask(`proof?item=${secret.item}&round=${secret.round}&code=${code}`)
+      proof = await (listed && code
+        ? ways.ask(`proof?item=${listed.item}&round=${listed.round}&code=${code}`)
         : ways.ask(`proof?entry=${receipt.entry}`));
     Object.assign(outcome, { proof, known });
-    if (!proof) return ended(secret ? 'unopened' : 'gone');
+    if (!proof) return ended(listed ? 'unopened' : 'gone');
     const is_new_key = known && proof.key !== known.key,
       transfer = is_new_key && (await transferBy(known.key, ways));
     if (is_new_key && !transfer) return ended('key');
@@ -140,10 +140,10 @@ export async function checkReceipt(receipt, ways, secret) {
       path = hashesIn(proof.hashes);
     outcome.steps.leaf =
       !!leaf &&
-      (secret
-        ? isOpened(String(proof.line), leaf, secret, code ?? '')
+      (listed
+        ? isOpened(String(proof.line), leaf, listed, code ?? '')
         : proof.entry === receipt.entry && isOf(receipt, leaf));
-    if (!outcome.steps.leaf) return ended(secret ? 'unlike' : 'other');
+    if (!outcome.steps.leaf) return ended(listed ? 'unlike' : 'other');
     const root = leaf && path && rootFromInclusion(proof.entry - 1, point.size, leaf, path);
     outcome.steps.path = !!root && sameBytes(root, point.root);
     return ended(outcome.steps.path ? null : 'path');

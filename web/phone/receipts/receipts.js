@@ -256,20 +256,19 @@ export function createReceipts({ i18n, say, refresh }, session) {
         const cut = id.lastIndexOf('/'),
           item = id.slice(0, cut),
           round = Number(id.slice(cut + 1));
-        // Once a secret vote is closed, the ballot itself can be found.
-        const secret =
-          receipt.id &&
-          known.items[item]?.rounds?.find((one) => one.round === round)?.opened &&
-          fateOf(known, item, round, receipt.entry).is === 'counts'
+        // A closed sealed round lists the ballot itself. Each close has its own list and check code.
+        const record = known.items[item]?.rounds?.find((one) => one.round === round);
+        const listed =
+          receipt.id && record?.opened && fateOf(known, item, round, receipt.entry).is === 'counts'
             ? { item, round, ballot: session.voting.sent()[id] }
             : null;
         const has_lost_change = hasLostChange(item, round);
         return {
-          id: `${id}/${receipt.entry}${secret ? '/opened' : ''}`,
+          id: `${id}/${receipt.entry}${listed ? `/${record?.check}` : ''}`,
           item,
           round,
           receipt,
-          secret,
+          listed,
           has_lost_change,
         };
       })
@@ -286,7 +285,7 @@ export function createReceipts({ i18n, say, refresh }, session) {
     working = true;
     refresh();
     for (let next; (next = unchecked());) {
-      outcomes.set(next.id, await checkReceipt(next.receipt, ways, next.secret));
+      outcomes.set(next.id, await checkReceipt(next.receipt, ways, next.listed));
       refresh();
     }
     working = false;

@@ -2,7 +2,7 @@
 
 import { el, setAttr, setShown, setText } from '../../shared/dom.js';
 import { showsCheckCode } from '../../shared/purpose.js';
-import { staysHidden } from '../../shared/result_status.js';
+import { staysHidden, withheldText } from '../../shared/result_status.js';
 import { tallyOf } from '../../shared/store.js';
 import { createMeta } from '../meta.js';
 import { createQuestion } from '../paper.js';
@@ -48,7 +48,8 @@ export function createClosedView(context, voting) {
       meta.update(item, round, i18n.t('closed'));
       question.update(item);
       setText(lead, i18n.t(notice || (unsent ? 'closed_unsent' : name === 'draft' ? 'closed_none' : 'closed_mine')));
-      setText(wait, i18n.t(staysHidden(state, item, tallyOf(state, item.id, round)) ? 'stays_hidden' : 'closed_wait'));
+      const is_withheld = staysHidden(state, item, tallyOf(state, item.id, round));
+      setText(wait, is_withheld ? withheldText(i18n, item, round) : i18n.t('closed_wait'));
       check.update(i18n, checkOf(item, round), showsCheckCode(item));
     },
   };

@@ -88,7 +88,7 @@ export function createSecrecy(context, given) {
     /** @param {import('../../shared/wire.js').Item} item */
     update(item) {
       const card = context.session.storage.get('card'),
-        is_repeated = item.secrecy === 'secret' && (item.round > 1 || !!item.replaces),
+        is_repeated = item.secrecy === 'secret' && (!!item.rounds?.some(({ totals }) => totals) || !!item.replaces),
         face = card ? 'none' : faceOf(item, name(), typed() !== null);
       shown = item;
       setAttr(root, 'data-secrecy', item.secrecy);

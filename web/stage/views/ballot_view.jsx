@@ -5,7 +5,7 @@ import { useState } from 'preact/hooks';
 import { isNumberQuestion } from '../../shared/histogram.js';
 import { imageUrl } from '../../shared/images.js';
 import { isPaperOnly } from '../../shared/paper.js';
-import { pendingText, staysHidden } from '../../shared/result_status.js';
+import { pendingText, staysHidden, withheldText } from '../../shared/result_status.js';
 import { ruleParts } from '../../shared/rules.js';
 import { FitList } from '../components/fit_list.jsx';
 import { Screen } from '../components/screen.jsx';
@@ -90,7 +90,7 @@ function Options({ options, numbered }) {
 
 /** Only a round that is about to be revealed promises results. @param {import('../../shared/i18n.js').I18n} i18n @param {ViewProps} props @param {import('../../shared/wire.js').Item} item */
 function closedText(i18n, { state, scene }, item) {
-  if (staysHidden(state, item, scene.tally)) return i18n.t('stays_hidden');
+  if (staysHidden(state, item, scene.tally)) return withheldText(i18n, item, scene.round ?? item.round);
   return i18n.t(scene.awaits_reveal ? 'closed_hidden' : 'history_hidden');
 }
 
@@ -144,8 +144,9 @@ export function EnvelopesView(props) {
     { voted = 0, of = voted } = scene.tally?.attendance ?? {},
     options = !scene.is_final && isPaperOnly(scene.item) ? scene.item?.reasons : undefined;
   let standing = '';
-  if (scene.is_final)
-    standing = i18n.t(staysHidden(state, scene.item, scene.tally) ? 'stays_hidden' : 'envelopes_wait');
+  if (scene.item && staysHidden(state, scene.item, scene.tally))
+    standing = withheldText(i18n, scene.item, scene.round ?? scene.item.round);
+  else if (scene.is_final) standing = i18n.t('envelopes_wait');
   else if (voted > 0 && room.item === scene.item?.id && room.last !== undefined)
     standing = lastText(i18n, now() - room.last);
   return (

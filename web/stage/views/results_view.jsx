@@ -4,7 +4,7 @@ import { dateText } from '../../shared/answers.js';
 import { categoriesOf } from '../../shared/categories.js';
 import { isNumberQuestion } from '../../shared/histogram.js';
 import { purposeOf } from '../../shared/purpose.js';
-import { isWithheld } from '../../shared/result_status.js';
+import { isWithheld, withheldText } from '../../shared/result_status.js';
 import { ruleParts } from '../../shared/rules.js';
 import { isCards } from '../../shared/stacks.js';
 import { placesMoved } from '../charts/options.js';
@@ -36,7 +36,7 @@ export function ResultsView({ scene, state, since }) {
   const heading = (
     <Heading scene={scene} state={state} brief={has_histogram}>
       {rules && <p data-fact="rules">{rules}</p>}
-      {isWithheld(tally) && <p class="pending">{i18n.t('stays_hidden')}</p>}
+      {isWithheld(tally) && <p class="pending">{withheldText(i18n, item, tally.round)}</p>}
     </Heading>
   );
   const figures = figuresText(told, tally.ballots, face === 'table' || (!!before && item.chart !== 'columns')),

@@ -27,7 +27,12 @@ const vote = (id, method, more) => ({
 
 /** A closed vote and its tally. @param {Item} item @param {object} result @param {object} [round] */
 const closed = (item, result, round) => ({
-  item: { ...item, status: 'closed', stands: 1, rounds: [{ round: 1, status: 'closed', ballots: 60, ...round }] },
+  item: {
+    ...item,
+    status: 'closed',
+    stands: 1,
+    rounds: [{ round: 1, status: 'closed', ballots: 60, totals: true, ...round }],
+  },
   tally: { item: item.id, round: 1, entry: 9, ballots: 60, voters: 60, result },
 });
 

@@ -29,10 +29,11 @@ test('a decision asks before closing only while a vote is missing, and a poll on
     assert.deepEqual([asks(vote({ decides: true }), attendance), asks(vote(), attendance)], expected);
 });
 
-test('a secret poll cannot be reopened, so it asks if a vote is missing or its result would be withheld', () => {
+test('a secret poll asks if a vote is missing or its result would be withheld', () => {
   const secret = vote({ secrecy: 'secret' });
   assert.equal(asks(secret, { voted: 6 }), true);
-  assert.equal(asks(secret, { voted: 4, complete: true }), true);
+  assert.equal(asks(secret, { voted: 2, of: 2, complete: true }), true);
+  assert.equal(asks(secret, { voted: 4, of: 4, complete: true }), false);
   assert.equal(asks(secret, { voted: 7, complete: true }), false);
   assert.equal(asks(secret, { voted: 7, complete: true, exposed_phones: 1 }), true);
 });
@@ -46,6 +47,15 @@ test('the next step moves past a live poll, unless closing has more to show', ()
   assert.equal(step(vote(), []), 'close');
   assert.equal(step(vote(), [end], { ...STAGE, frozen: true }), 'close');
   assert.equal(step(vote(), [end, vote({ id: 'next', status: 'waiting', carries: 'v' })]), 'close');
+});
+
+test('the next step does not skip a vote whose source is still being counted', () => {
+  const rest = [vote({ id: 'next', status: 'waiting', carries: 'v' }), { id: 'end', kind: 'slide' }];
+  function target(check) {
+    const item = vote({ status: 'closed', rounds: [{ round: 1, status: 'closed', ballots: 4, check }] });
+    return nextStep(item, STAGE, [item, ...rest]).item;
+  }
+  assert.deepEqual([target(undefined), target('ABCD-EFGH')], ['v', 'end']);
 });
 
 test('the sample adds its participants beside a real phone, but not twice', () => {

@@ -8,6 +8,7 @@ import {
   includesBallot,
   pendingText,
   staysHidden,
+  withheldText,
 } from '../../shared/result_status.js';
 import { figuresText } from '../../stage/facts.js';
 import { createLanguageChoice } from '../../stage/language.js';
@@ -76,14 +77,26 @@ test('a weighted vote and a number question say that results come at the close',
 });
 
 test('a secret vote with too few responses promises no result', () => {
-  const withHands = (ballots, hands) =>
-    staysHidden({ workshop: { group_limit: 5 } }, { secrecy: 'secret' }, { ballots, channels: { hands } });
-  assert.deepEqual([withHands(24, 23), withHands(3, 3)], [true, false]);
-  const hidden = (secrecy, ballots) => staysHidden({ workshop: { group_limit: 5 } }, { secrecy }, { ballots });
+  const hidden = (secrecy, ballots, { hands, ...record } = {}) =>
+    staysHidden(
+      { workshop: { group_limit: 5 } },
+      { secrecy, rounds: [{ round: 1, check: 'ABCD-EFGH', ...record }] },
+      { round: 1, ballots, channels: { hands } },
+    );
+  assert.deepEqual([hidden('secret', 24, { hands: 23 }), hidden('secret', 3, { hands: 3 })], [true, false]);
   assert.deepEqual(
     [hidden('secret', 4), hidden('secret', 5), hidden('secret', 0), hidden('named', 1)],
     [true, false, false, false],
   );
+  assert.equal(hidden('secret', 3, { totals: true }), false, 'a committee in which everyone voted');
+  assert.equal(hidden('secret', 3, { check: undefined }), false, 'it is still being counted');
+});
+
+test('a withheld round is said to be reopenable only while it is', () => {
+  const textOf = (record, latest = 1) => withheldText(i18n, { round: latest, rounds: [{ round: 1, ...record }] }, 1);
+  assert.equal(textOf({}), 'too_few_yet');
+  for (const text of [textOf({ final: true }), textOf({ void: 'wrong' }), textOf({}, 2)])
+    assert.equal(text, 'stays_hidden');
 });
 
 test('a projector keeps the language of its URL until one is chosen for the room', () => {
