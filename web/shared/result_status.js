@@ -26,10 +26,8 @@ export function staysHidden({ workshop }, item, tally) {
 }
 
 /** Why a withheld round has no result, and whether it can still get one. @param {I18n} i18n @param {Item} item @param {number} round */
-export function withheldText(i18n, item, round) {
-  const record = item.rounds?.[round - 1];
-  return i18n.t(record?.final || record?.void || round !== item.round ? 'stays_hidden' : 'too_few_yet');
-}
+export const withheldText = (i18n, item, round) =>
+  i18n.t(item.rounds?.[round - 1]?.final ? 'stays_hidden' : 'too_few_yet');
 
 /** Whether ballots count by the weight of their group. @param {{method?: string, params?: Record<string, any>} | null} item @param {import('./wire.js').Group[]} groups of the workshop */
 export function isWeighted(item, groups) {

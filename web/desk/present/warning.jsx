@@ -66,5 +66,5 @@ function alternatives(desk, { kind, item }) {
   if (kind === 'secret_papers') return [];
   /** @type {Alternative} */
   const again = ['ask-again', 'ask_again', () => askAgain(desk, item)];
-  return kind === 'too_few' ? [['reopen-withheld', 'open_again', () => reopen(desk, item)], again] : [again];
+  return kind === 'reopenable' ? [['reopen-withheld', 'open_again', () => reopen(desk, item)], again] : [again];
 }

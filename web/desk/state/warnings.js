@@ -8,7 +8,7 @@ import { canReopen } from './ui.js';
 
 /**
  * @typedef {object} Warning
- * @property {'secret_papers'|'too_few'|'withheld'} kind `too_few`: withheld, but it can be reopened
+ * @property {'secret_papers'|'reopenable'|'withheld'} kind `reopenable`: withheld, but not final
  * @property {Item} item the vote that it is about
  */
 
@@ -41,7 +41,7 @@ export function warningFor(state, item) {
 }
 
 /** @param {Item} item @returns {Warning} */
-const withheldWarning = (item) => ({ kind: canReopen(item) ? 'too_few' : 'withheld', item });
+const withheldWarning = (item) => ({ kind: canReopen(item) ? 'reopenable' : 'withheld', item });
 
 /** Withheld, and not yet repeated as an anonymous vote. @param {State} state @param {Item} item */
 function needsAskingAgain(state, item) {

@@ -68,7 +68,7 @@ test('only secret ballots that were never counted are lost by annulling', () => 
 
 test('a withheld vote is offered again, also from the vote that waits for it, until it has been repeated', () => {
   const next = vote({ id: 'next', title: 'Next', carries: 'v' });
-  for (const [kind, final] of [['too_few'], ['withheld', true]]) {
+  for (const [kind, final] of [['reopenable'], ['withheld', true]]) {
     const closed = secret({ status: 'closed', rounds: [{ round: 1, final }] }),
       state = stateOf([closed, next], { tally: withheld });
     for (const item of [closed, next]) assert.deepEqual(warningFor(state, item), { kind, item: closed });

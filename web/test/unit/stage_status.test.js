@@ -93,10 +93,8 @@ test('a secret vote with too few responses promises no result', () => {
 });
 
 test('a withheld round is said to be reopenable only while it is', () => {
-  const textOf = (record, latest = 1) => withheldText(i18n, { round: latest, rounds: [{ round: 1, ...record }] }, 1);
-  assert.equal(textOf({}), 'too_few_yet');
-  for (const text of [textOf({ final: true }), textOf({ void: 'wrong' }), textOf({}, 2)])
-    assert.equal(text, 'stays_hidden');
+  const textOf = (final) => withheldText(i18n, { rounds: [{ round: 1, final }] }, 1);
+  assert.deepEqual([textOf(undefined), textOf(true)], ['too_few_yet', 'stays_hidden']);
 });
 
 test('a projector keeps the language of its URL until one is chosen for the room', () => {
