@@ -109,7 +109,7 @@ inEachEngine(
       await running.restart();
       phone.witness.loses = () => false;
       await phone.seesState('counted');
-      assert.equal((await entries(running, 'ballot')).length, 1);
+      assert.equal((await entries(running, 'sealed')).length, 1);
       await assertUnreadable(phone, running);
     });
   },

@@ -291,7 +291,7 @@ inEachEngine(
     test('a decision is repeated for a card that was reissued to another phone', async (t) => {
       const plan = meeting();
       plan.items[0].options.push({ id: 'b', text: 'B' });
-      Object.assign(plan.items[0], { role: 'motion', in_favour: 'a', secrecy: 'secret' });
+      Object.assign(plan.items[0], { role: 'motion', in_favour: 'a' });
       const running = await server(t, plan),
         chair = await facilitator(t, running);
       const claim = async () => (await connect(running, { card: (await cardCodes(running))[0] })).close();
@@ -319,10 +319,6 @@ inEachEngine(
       await seesElement(desk, '.chip-status[data-status="closed"]');
       assert.match(await seesElement(desk, '[data-part="turnout"]'), /Round \D?2/);
       assert.match(await seesElement(desk, '.controls [data-act="close"]'), /Round \D?2/);
-      await chair.act('close', { item: 'v' });
-      await desk.seesStatus('closed');
-      await desk.presses('round');
-      assert.match(await seesElement(desk, '[data-dialog="round"]'), /can reveal that person’s secret vote/);
     });
   },
   ['chromium'],

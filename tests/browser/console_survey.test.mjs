@@ -82,6 +82,13 @@ inEachEngine(
       });
       assert.deepEqual(await violations(desk.page), []);
 
+      await entersMode(desk, 'results');
+      await desk.selects('outlook');
+      await desk.sees('the released total', () => !!document.querySelector('[data-option="better"][data-count="1"]'));
+      await desk.selects('ideas');
+      await desk.sees('the written answers', () => document.querySelector('.live').innerText.includes('A yearly fair'));
+      await entersMode(desk, 'present');
+
       await losesCommandsAfter(desk, 1);
       await desk.presses('survey-end');
       await desk.click('[data-act="survey-end-sure"]');

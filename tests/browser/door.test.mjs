@@ -23,6 +23,7 @@ async function invent(running, many, item, ballot) {
   for (let made = 0; made < many; made++) {
     const ghost = new Voter(running, groups[0]);
     await ghost.start();
+    ghost.setName('Sample voter');
     ghost.cast(item, ballot);
     await ghost.settled();
     ghost.stop();
@@ -35,11 +36,13 @@ const scoresOf = async (running, item) =>
 inEachEngine(
   'the door of the hall',
   (place) => {
-    test('is locked on a laptop that makes voters, whose ballots are then left out', async (t) => {
-      const running = await server(t, { ...agenda(), sample: false }),
+    test('is locked on a laptop that makes voters, whose named ballots are then left out', async (t) => {
+      const items = agenda().items.map((item) => (item.id === 'one' ? { ...item, secrecy: 'named' } : item)),
+        running = await server(t, { ...agenda(), items, sample: false }),
         byWire = await facilitator(t, running);
       await byWire.act('open', { item: 'one' });
       const people = await voters(t, running, [...groups, ...groups]);
+      people.forEach((voter) => voter.setName('Sample voter'));
       people.forEach((voter) => voter.cast('one', { choice: 'lab' }));
       await Promise.all(people.map((voter) => voter.settled()));
       const desk = await Desk.open(await place.context(t), running);
@@ -76,6 +79,34 @@ inEachEngine(
       await desk.presses('late');
       await desk.click('[data-act="late-back"]');
       await stage.showsCounts({ lab: 6, design: 45, training: 0, export: 0 });
+    });
+
+    test('is locked on the late joiners of an anonymous vote, which is repeated without them', async (t) => {
+      const running = await server(t, { ...agenda(), sample: false }),
+        byWire = await facilitator(t, running);
+      await byWire.act('open', { item: 'one' });
+      const [late] = await voters(t, running, [groups[0]]);
+      late.cast('one', { choice: 'design' });
+      await late.settled();
+      const desk = await Desk.open(await place.context(t), running);
+      await desk.closes();
+      await desk.presses('late');
+      await desk.sees('the console offers to vote again', () => !!document.querySelector('[data-act="late-again"]'));
+      assert.equal(await desk.page.eval(() => !!document.querySelector('[data-act="late-sure"]')), false);
+      await desk.click('[data-act="late-again"]');
+      await desk.click('[data-act="again-test"]');
+      await desk.click('[data-act="round-sure"]');
+      await desk.seesStatus('waiting');
+      const commands = recount(await running.log('jsonl')).entries.filter(({ type }) =>
+        ['lock', 'exclude', 'void'].includes(type),
+      );
+      assert.deepEqual(
+        commands.map(({ type, since }) => [type, since > 0]),
+        [
+          ['lock', true],
+          ['void', false],
+        ],
+      );
     });
 
     test('stays locked when the server is started anew, and lets in who was there', async (t) => {
@@ -119,6 +150,7 @@ inEachEngine(
       await desk.click('[data-act="cover"][data-word="an insult"]');
       await stage.sees('the word is gone', () => !document.querySelector('#scene').textContent.includes('An Insult'));
       assert.deepEqual(await scoresOf(running, 'needs'), { machines: 3, training: 1 });
+      await byWire.act('close', { item: 'needs' });
       assert.doesNotMatch(await running.log('csv'), /an insult/i);
       const report = await running.get(`/api/workshops/${running.code}/report.html?lang=en`, running.keys.organiser);
       assert.doesNotMatch(report, /an insult/i);

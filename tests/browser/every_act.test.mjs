@@ -25,11 +25,13 @@ const groups = ['tanneries', 'tanneries', 'designers', 'designers', 'showrooms',
 /** Makes all of it happen. */
 async function live(t) {
   const plan = kindsAgenda(),
-    [first, second] = plan.items,
-    running = await server(t, plan);
+    [first, second] = plan.items;
+  second.secrecy = 'named'; // late joiners cannot be excluded from an anonymous vote
+  const running = await server(t, plan);
   const byWire = await facilitator(t, running);
   await byWire.act('reset');
   const crowd = await voters(t, running, groups);
+  crowd.forEach((voter, i) => voter.setName(`Sample voter ${i}`));
   const vote = async (item) => {
     await byWire.act('open', { item: item.id });
     crowd.forEach((voter, i) => voter.cast(item.id, i === 4 ? {} : ballotOf(`voter ${i}`, groups[i], item)));
@@ -58,7 +60,7 @@ async function live(t) {
   await byWire.act('void', { item, round: 1, text: { en: 'Guests voted' } });
   await byWire.act('restore', { item, round: 1 });
   const joined = recount(await running.log('jsonl')).entries.filter(({ type }) => type === 'join');
-  await byWire.act('exclude', { item: second.id, since: joined.at(-1).entry });
+  await byWire.act('exclude', { item: second.id, since: joined[crowd.length - 1].entry });
   const texts = plan.items.find(({ method }) => method === 'words');
   const [word] = ballotOf('voter 0', groups[0], texts).words;
   await byWire.act('cover', { item: texts.id, word, text: { en: 'It names somebody' } });

@@ -13,6 +13,7 @@ import { timeLimit } from '../support/time_limit.mjs';
 import { startBare } from './engines/bare.mjs';
 import { launch } from './engines/index.mjs';
 import { agenda } from './room/agenda.mjs';
+import { storedBallots } from './room/ballots.mjs';
 import { recount } from './room/recount.mjs';
 import { few, sampled } from './room/sampling.mjs';
 import { atEnd, facilitator, server } from './room/suite.mjs';
@@ -86,7 +87,7 @@ for (const engine of few('chromium'))
         await said;
         await sleep(ms);
         await browser.kill();
-        assert.equal((await inLog('ballot')).length, word === 'counted' ? i + 1 : i);
+        assert.equal((await storedBallots(running)).length, word === 'counted' ? i + 1 : i);
         Object.assign(witness, { broken: false, loses: () => false });
         witness.own['/hand.js'] = () => `(${hand})()`;
         const back = [
@@ -102,7 +103,7 @@ for (const engine of few('chromium'))
         'no second voter',
       );
       assert.deepEqual(
-        (await inLog('ballot')).map(({ ballot }) => ballot.choice),
+        (await storedBallots(running)).map(({ ballot }) => ballot.choice),
         Array(cases.length).fill('design'),
       );
     },

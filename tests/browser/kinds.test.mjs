@@ -9,9 +9,9 @@ import { test } from 'node:test';
 import { top } from '../support/packages.mjs';
 import { until } from '../support/until.mjs';
 import { violations } from './room/axe.mjs';
+import { storedBallots } from './room/ballots.mjs';
 import { kinds, kindsAgenda } from './room/kinds.mjs';
 import { Phone } from './room/people.mjs';
-import { recount } from './room/recount.mjs';
 import { few, isFull, sampled } from './room/sampling.mjs';
 import { settle } from './room/settle.mjs';
 import { errorsOf, onlyInChromium } from './room/skipped_checks.mjs';
@@ -21,8 +21,7 @@ const folder = join(top, 'build/screenshots');
 const phoneSize = [390, 844];
 const titleOf = (method, lang) => ({ ar: `تصويت: ${method}`, en: `Vote: ${method}` })[lang];
 
-const ballotsIn = async (running, item) =>
-  recount(await running.log('jsonl')).entries.filter((entry) => entry.type === 'ballot' && entry.item === item);
+const ballotsIn = async (running, item) => (await storedBallots(running)).filter((entry) => entry.item === item);
 
 /** Each voter's last ballot on an item. */
 async function lastBallots(running, item) {

@@ -6,6 +6,7 @@ import { test } from 'node:test';
 
 import { until } from '../support/until.mjs';
 import { agenda, groups, optionIds } from './room/agenda.mjs';
+import { storedBallots } from './room/ballots.mjs';
 import { Link } from './room/link.mjs';
 import { Phone, Stage } from './room/people.mjs';
 import { recount } from './room/recount.mjs';
@@ -26,9 +27,6 @@ async function linkTo(t, running) {
   return link;
 }
 
-const ballotsIn = async (running) =>
-  recount(await running.log('jsonl')).entries.filter(({ type }) => type === 'ballot');
-
 inEachEngine('a phone and its link', (place) => {
   test('a ballot sent into a dead link is kept, arrives when the link is back, and counts once', async (t) => {
     const { running } = await openVote(t);
@@ -39,12 +37,12 @@ inEachEngine('a phone and its link', (place) => {
     await phone.marks({ choice: 'design' });
     await phone.send();
     await phone.seesState('kept');
-    assert.equal((await ballotsIn(running)).length, 0);
+    assert.equal((await storedBallots(running)).length, 0);
     link.cut();
     assert.equal(await phone.state(), 'kept', 'the phone does not claim more than it knows');
     link.mend();
     await phone.seesState('counted');
-    const ballots = await ballotsIn(running);
+    const ballots = await storedBallots(running);
     assert.equal(ballots.length, 1);
     assert.deepEqual(ballots[0].ballot, { choice: 'design' });
   });
@@ -57,16 +55,16 @@ inEachEngine('a phone and its link', (place) => {
     link.stall('down');
     await phone.marks({ choice: 'lab' });
     await phone.send();
-    await until('the ballot is in the log', async () => (await ballotsIn(running)).length === 1);
+    await until('the ballot is in the log', async () => (await storedBallots(running)).length === 1);
     link.cut(); // the receipt was under way, and is gone
     assert.equal(await phone.state(), 'kept');
     link.mend();
     await phone.seesState('counted');
     const again = recount(await running.log('jsonl'));
-    assert.equal((await ballotsIn(running)).length, 1, 'the same id is the same ballot');
+    assert.equal((await storedBallots(running)).length, 1, 'the same id is the same ballot');
     assert.equal(
       await phone.receiptCode(),
-      again.code((await ballotsIn(running))[0].entry),
+      again.code((await storedBallots(running))[0].entry),
       'the receipt is that of the one ballot',
     );
   });
@@ -87,7 +85,7 @@ inEachEngine('a phone and its link', (place) => {
     link.mend();
     await phone.page.reload();
     await phone.seesState('counted');
-    const ballots = await ballotsIn(running);
+    const ballots = await storedBallots(running);
     assert.deepEqual(
       ballots.map(({ ballot }) => ballot),
       [{ choice: 'export' }],
@@ -95,7 +93,7 @@ inEachEngine('a phone and its link', (place) => {
   });
 
   test('a second tab is the same voter', async (t) => {
-    const { running } = await openVote(t);
+    const { running, desk } = await openVote(t);
     const context = await place.context(t);
     const first = await Phone.open(context, running, { group: 'tanneries' });
     await first.seesVote(titles.one);
@@ -103,6 +101,7 @@ inEachEngine('a phone and its link', (place) => {
     const second = await Phone.open(context, running);
     await second.seesState('counted');
     await second.changesTo({ choice: 'training' });
+    await desk.act('close', { item: 'one' });
     const again = recount(await running.log('jsonl'));
     assert.equal(again.ballots('one'), 1, 'one person, one ballot');
     assert.equal(again.scores('one', optionIds).training, 1, 'the last one counts');
@@ -140,7 +139,7 @@ inEachEngine('a phone and its link', (place) => {
 
     const again = recount(await running.log('jsonl'));
     const byId = new Map();
-    for (const entry of again.entries.filter(({ type }) => type === 'ballot')) {
+    for (const entry of await storedBallots(running)) {
       assert.ok(!byId.has(entry.id), `the ballot ${entry.id} stands once in the log`);
       byId.set(entry.id, entry);
     }
@@ -155,12 +154,13 @@ inEachEngine('a phone and its link', (place) => {
         assert.equal(again.leaf(receipt.entry), receipt.leaf);
       }
     }
-    assert.equal(again.ballots('one'), 42, "the phones' two ballots and one of each of the crowd");
     await (await facilitator(t, running)).act('close', { item: 'one' });
+    const closed = recount(await running.log('jsonl'));
+    assert.equal(closed.ballots('one'), 42, "the phones' two ballots and one of each of the crowd");
     const results = await running.results();
     assert.deepEqual(
       results.items.find(({ id }) => id === 'one').rounds[0].result.scores,
-      again.scores('one', optionIds),
+      closed.scores('one', optionIds),
     );
     desk.close();
   });

@@ -144,29 +144,38 @@ inEachEngine(
       assert.match(await textOf(), /^[^#]*1200[^#]*$/);
     });
 
-    test('a secret vote with too few participants becomes anonymous in one click', async (t) => {
-      const { desk } = await openPages(t, workshop(ideas));
-      await warns(desk, 'secret_open');
-      await desk.presses('make-anonymous');
-      await desk.sees(
-        'it is no longer secret',
-        () => !document.querySelector('[data-warning], [data-secrecy="secret"]'),
-      );
+    test('a secret vote that closed too early is reopened, and a committee of three gets its result', async (t) => {
+      const { running, desk, stage } = await openPages(t, workshop(ideas));
+      const phone = await openPhone(t, running),
+        others = await voters(t, running, [null, null]);
+      await desk.opens('ideas');
+      await phone.votes({ words: ['A kiln'] });
+      await (await facilitator(t, running)).act('close', { item: 'ideas' });
+      await warns(desk, 'reopenable');
+      for (const person of [stage, phone]) await reads(person, 'Voting can be reopened');
+
+      await desk.presses('reopen-withheld');
+      await desk.seesStatus('open');
+      others.forEach((voter) => voter.cast('ideas', { words: ['A loom'] }));
+      await reads(desk, 'Everyone has');
+      await desk.presses('close');
+      await desk.seesStatus('closed');
+      await reads(desk, 'A kiln');
+      await reads(stage, 'Responses will be shown shortly');
+      await reads(phone, 'when the facilitator reveals them');
+      const remedies = '[data-warning], [data-act="open-again"]';
+      assert.equal(await desk.page.eval((selector) => !!document.querySelector(selector), remedies), false);
     });
 
     test('withheld ideas are not called missing, and asking again carries one idea to the next vote', async (t) => {
       const { running, desk, stage } = await openPages(t, workshop(ideas, priorities));
-      const phone = await openPhone(t, running),
-        byWire = await facilitator(t, running);
+      const phone = await openPhone(t, running);
       await desk.opens('ideas');
       await phone.votes({ words: ['A kiln'] });
-      await byWire.act('countdown', { item: 'ideas', seconds: 600, then: 'close' });
-      await warns(desk, 'secret_timer');
-      await desk.presses('keep-open');
       await desk.presses('close');
-      await warns(desk, 'secret_close');
+      await reads(desk, 'Too few responses so far');
       await desk.presses('close');
-      for (const person of [stage, phone]) await reads(person, 'they stay hidden');
+      for (const person of [stage, phone]) await reads(person, 'Too few responses so far');
       await desk.reveals();
       await stage.shows({ view: 'closed' });
       await phone.seesView('results');

@@ -9,11 +9,11 @@ import { agendaOf, poll } from '../support/agenda.mjs';
 import { connect } from '../support/client.mjs';
 import { until } from '../support/until.mjs';
 import { descendants, signal } from './engines/bare.mjs';
+import { storedBallots } from './room/ballots.mjs';
 import { recordMessages } from './room/messages.mjs';
 import { agenda } from './room/agenda.mjs';
 import { Link } from './room/link.mjs';
 import { Phone } from './room/people.mjs';
-import { recount } from './room/recount.mjs';
 import { few } from './room/sampling.mjs';
 import { atEnd, facilitator, inEachEngine, server } from './room/suite.mjs';
 import { Witness } from './room/witness.mjs';
@@ -62,7 +62,7 @@ inEachEngine(
         );
         await phone.sees('both count', () => document.querySelectorAll('[data-fate="counts"]').length === 2);
         assert.deepEqual(
-          recount(await running.log('jsonl')).entries.flatMap(({ ballot }) => ballot ?? []),
+          (await storedBallots(running)).map(({ ballot }) => ballot),
           [ballots.one, { choice: 'export' }, ballots.points],
         );
         assert.deepEqual([witness.sockets, witness.stopped], [0, []]);

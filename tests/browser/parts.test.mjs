@@ -6,15 +6,13 @@ import { test } from 'node:test';
 
 import { until } from '../support/until.mjs';
 import { agenda } from './room/agenda.mjs';
+import { storedBallots } from './room/ballots.mjs';
 import { kinds, kindsAgenda } from './room/kinds.mjs';
 import { Link } from './room/link.mjs';
 import { Phone } from './room/people.mjs';
 import { recount } from './room/recount.mjs';
 import { atEnd, facilitator, inEachEngine, server } from './room/suite.mjs';
 import { Witness } from './room/witness.mjs';
-
-const ballotsIn = async (running) =>
-  recount(await running.log('jsonl')).entries.filter(({ type }) => type === 'ballot');
 
 inEachEngine(
   'the first ballot',
@@ -41,7 +39,7 @@ inEachEngine(
         await phone.isKnown();
         await phone.confirmsUnusedPoints();
         await phone.seesState('counted');
-        const last = (await ballotsIn(running)).at(-1);
+        const last = (await storedBallots(running)).at(-1);
         assert.deepEqual([last.item, last.group, phone.page.errors], [method, 'tanneries', []]);
         await phone.page.close();
       }
@@ -118,7 +116,7 @@ inEachEngine('the controls of a kind', (place) => {
     await phone.seesPaper();
     await phone.votes({ scores: { lab: 8 } });
     assert.deepEqual(
-      (await ballotsIn(running)).map(({ ballot }) => ballot),
+      (await storedBallots(running)).map(({ ballot }) => ballot),
       [{ scores: { lab: 8 } }],
     );
   });
@@ -138,7 +136,7 @@ inEachEngine('a phone in a workshop that asks for no group', (place) => {
     await byWire.act('open', { item: 'one' });
     await phone.seesVote('ما الأولوية الأولى؟');
     await phone.votes({ choice: 'lab' });
-    const [entry] = await ballotsIn(running);
+    const [entry] = await storedBallots(running);
     assert.equal(entry.group, undefined);
     await byWire.act('close', { item: 'one' });
     await byWire.act('show', { view: 'join' });

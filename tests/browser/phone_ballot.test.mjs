@@ -7,9 +7,9 @@ import { agendaWith, itemOf } from './phone/forms.mjs';
 import { applyView, faultsOf } from './phone/layout.mjs';
 import { prioritiesAgenda } from './phone/priorities.mjs';
 import { violations } from './room/axe.mjs';
+import { storedBallots } from './room/ballots.mjs';
 import { Link } from './room/link.mjs';
 import { Phone } from './room/phone.mjs';
-import { recount } from './room/recount.mjs';
 import { settle } from './room/settle.mjs';
 import { few } from './room/sampling.mjs';
 import { atEnd, facilitator, inEachEngine, server, voters } from './room/suite.mjs';
@@ -76,8 +76,7 @@ async function assertStill(phone, before, selector) {
 
 const textOf = (phone, selector = 'body') =>
   phone.page.eval((wanted) => document.querySelector(wanted).innerText, selector);
-const ballotsIn = async (running) =>
-  recount(await running.log('jsonl')).entries.flatMap(({ type, ballot }) => (type === 'ballot' ? [ballot] : []));
+const ballotsIn = async (running) => (await storedBallots(running)).map(({ ballot }) => ballot);
 const seesResultsModule = (phone) =>
   phone.sees('the results module has come', () => !!document.querySelector('.position'));
 

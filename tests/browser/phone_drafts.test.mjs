@@ -5,6 +5,7 @@ import { test } from 'node:test';
 
 import { until } from '../support/until.mjs';
 import { agendaWith } from './phone/forms.mjs';
+import { storedBallots } from './room/ballots.mjs';
 import { Phone } from './room/phone.mjs';
 import { recount } from './room/recount.mjs';
 import { sampled } from './room/sampling.mjs';
@@ -24,7 +25,7 @@ async function phoneAt(place, t, name, change = {}) {
   await phone.page.viewport(360, 640);
   await desk.act('open', { item: name });
   await phone.seesPaper();
-  const ballots = async () => recount(await running.log('jsonl')).entries.filter(({ type }) => type === 'ballot');
+  const ballots = () => storedBallots(running);
   return { running, desk, phone, ballots };
 }
 

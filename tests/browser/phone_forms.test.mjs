@@ -9,6 +9,7 @@ import { FORMS, agendaWith, isSecret } from './phone/forms.mjs';
 import { VIEWS, applyView, faultsOf } from './phone/layout.mjs';
 import { submit, tap } from './phone/tapping.mjs';
 import { expectedOf, walkThrough } from './phone/walk.mjs';
+import { storedBallots } from './room/ballots.mjs';
 import { Phone } from './room/phone.mjs';
 import { recount } from './room/recount.mjs';
 import { few, sampled } from './room/sampling.mjs';
@@ -21,8 +22,11 @@ const NAMES = Object.keys(FORMS);
 function seesInLog(running, name, other_ballots = []) {
   const { ballot } = FORMS[name];
   async function logged() {
-    const ballots = recount(await running.log('jsonl'))
-      .entries.filter(({ type, item }) => item === name && type === (isSecret(name) ? 'opened' : 'ballot'))
+    const entries = isSecret(name)
+      ? recount(await running.log('jsonl')).entries.filter(({ type }) => type === 'opened')
+      : await storedBallots(running);
+    const ballots = entries
+      .filter(({ item }) => item === name)
       .map((entry) => Object.fromEntries(Object.keys(ballot).map((key) => [key, entry.ballot[key]])));
     for (const other of other_ballots) {
       const at = ballots.findIndex((each) => isDeepStrictEqual(each, other));

@@ -11,7 +11,9 @@ import { top } from '../support/packages.mjs';
 import { until } from '../support/until.mjs';
 import { agenda } from './room/agenda.mjs';
 import { violations } from './room/axe.mjs';
+import { storedBallots } from './room/ballots.mjs';
 import { Phone } from './room/people.mjs';
+import { recount } from './room/recount.mjs';
 import { isFull, rotated } from './room/sampling.mjs';
 import { settle } from './room/settle.mjs';
 import { atEnd, facilitator, inEachEngine, server } from './room/suite.mjs';
@@ -19,12 +21,23 @@ import { Witness } from './room/witness.mjs';
 
 const folder = join(top, 'build/screenshots');
 
-const ballots = async (running) =>
-  (await running.log('jsonl'))
-    .split('\n')
-    .filter(Boolean)
-    .map((line) => JSON.parse(line))
-    .filter(({ type }) => type === 'ballot');
+/** The entries that list the ballots of a vote's last close. */
+async function listOf(running, item) {
+  const { entries } = recount(await running.log('jsonl')),
+    listed = entries.filter((entry) => entry.type === 'opened' && entry.item === item);
+  return listed.filter(({ close }) => close === listed.at(-1).close);
+}
+
+/** Waits until the phone has found its ballot in this entry of a list. */
+const seesListed = (phone, { entry, code }) =>
+  phone.sees(
+    `the phone finds its ballot as entry ${entry}, under ${code}`,
+    (wanted) =>
+      [...document.querySelectorAll('main [data-verdict="found"][data-fate="counts"] .stamp')].some(({ textContent }) =>
+        wanted.every((part) => textContent.replace(/[\u2066-\u2069]/g, '').includes(part)),
+      ),
+    [`entry ${entry} of`, code],
+  );
 
 /** A phone behind a witness, whose ballot on the first item is counted. */
 async function voted(t, place) {
@@ -55,7 +68,7 @@ inEachEngine('receipts', (place) => {
     await phone.votes({ points: { design: 2 } });
     await phone.changesTo({ points: { design: 1 } });
     await phone.opensReceipts();
-    const cast = await ballots(running);
+    const cast = await storedBallots(running);
     assert.equal(cast.length, 4, 'one was changed');
     assert.ok(await phone.page.eval(() => !document.querySelector('[data-part="lost-change"]:not([hidden])')));
     const counted = [cast[3], cast[1], cast[0]].map(({ entry }) => [entry, 'found']);
@@ -75,12 +88,16 @@ inEachEngine('receipts', (place) => {
     );
     const places = await phone.page.eval(() =>
       [...document.querySelectorAll('main [data-verdict] .stamp > p:nth-of-type(2)')].map(({ textContent }) =>
-        textContent.match(/\d+/g).map(Number),
+        textContent
+          .replace(/\w{4}-\w{4}/g, '')
+          .match(/\d+/g)
+          .map(Number),
       ),
     );
+    const listed = recount(await running.log('jsonl')).entries.filter(({ type }) => type === 'opened');
     assert.deepEqual(
       places,
-      counted.map(([entry]) => [entry, results.entry]),
+      [cast[3], listed[1], listed[0]].map(({ entry }) => [entry, results.entry]),
       'which entry of how many',
     );
 
@@ -146,6 +163,48 @@ inEachEngine('receipts', (place) => {
     );
   });
 
+  test('of an anonymous vote lead to the changed ballot in each list, also after a reload and a reopening', async (t) => {
+    const { running, desk, phone } = await voted(t, place);
+    await phone.setsLanguage('en');
+    await phone.changesTo({ choice: 'export' });
+    await desk.act('close', { item: 'one' });
+    await phone.seesView('closed');
+    await phone.opensReceipts();
+    const [first] = await listOf(running, 'one');
+    assert.deepEqual(first.ballot, { choice: 'export' });
+    await seesListed(phone, first);
+    assert.doesNotMatch(await phone.page.eval(() => document.querySelector('main').innerText), /secret/i);
+    await phone.page.reload();
+    await seesListed(phone, first);
+
+    await desk.act('open', { item: 'one' });
+    await phone.sees(
+      'the phone proves the encrypted ballot again',
+      (code) => document.querySelector('main [data-verdict="found"]')?.textContent.includes(code) === false,
+      first.code,
+    );
+    await desk.act('close', { item: 'one' });
+    const [second] = await listOf(running, 'one');
+    assert.deepEqual([second.code, second.entry > first.entry], [first.code, true]);
+    await seesListed(phone, second);
+  });
+
+  test('of anonymous ideas lead to the texts as they were submitted', async (t) => {
+    const item = { id: 'ideas', kind: 'vote', method: 'words', as: 'cards', title: 'Ideas?' },
+      running = await server(t, { ...agenda(), items: [item] }),
+      desk = await facilitator(t, running);
+    await desk.act('open', { item: 'ideas' });
+    const phone = await Phone.open(await place.context(t, { touch: true }), running, {
+      group: 'tanneries',
+      lang: 'en',
+    });
+    await phone.votes({ words: [' Zinc  "roofs" ', 'معرض دائم'] });
+    await desk.act('close', { item: 'ideas' });
+    await phone.seesView('closed');
+    await phone.opensReceipts();
+    await seesListed(phone, (await listOf(running, 'ideas'))[0]);
+  });
+
   test('do not keep anyone from a vote that opens', async (t) => {
     const { desk, phone } = await voted(t, place);
     await desk.act('close', { item: 'one' });
@@ -168,7 +227,7 @@ inEachEngine('receipts', (place) => {
 
   test('say whether the ballot counts: another device that votes in its voter’s name is seen at once', async (t) => {
     const { running, desk, phone } = await voted(t, place);
-    const [{ entry }] = await ballots(running);
+    const [{ entry }] = await storedBallots(running);
     const thief = new Voter(running, null);
     atEnd(t, () => thief.stop());
     thief.token = await phone.page.eval((code) => JSON.parse(localStorage[`sawt.${code}.token`]), running.code);
@@ -176,7 +235,7 @@ inEachEngine('receipts', (place) => {
     await until('the thief has a line', () => thief.connection);
     thief.cast('one', { choice: 'export' });
     await thief.settled();
-    const [, { entry: later }] = await ballots(running);
+    const [, { entry: later }] = await storedBallots(running);
 
     const seesTheft = () =>
       phone.sees(
@@ -211,6 +270,7 @@ inEachEngine('receipts', (place) => {
     assert.deepEqual(await phone.verdicts(), [[later, 'found']]);
     assert.deepEqual(await fates(), ['counts']);
     await desk.act('close', { item: 'one' });
+    await seesListed(phone, (await listOf(running, 'one'))[0]);
     await desk.act('void', { item: 'one', text: 'The question was wrong' });
     await phone.sees(
       'a void round has no ballots that count',
@@ -230,7 +290,7 @@ inEachEngine('receipts', (place) => {
 
   test('name a server that lies, and how', async (t) => {
     const { running, desk, witness, phone } = await voted(t, place);
-    const [{ entry }] = await ballots(running);
+    const [{ entry }] = await storedBallots(running);
     let first;
     witness.lies = (path, text) => {
       if (path.endsWith('/proof')) first = text;

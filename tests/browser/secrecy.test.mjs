@@ -14,6 +14,7 @@ import { Desk, Phone, Records, Stage } from './room/people.mjs';
 import { readCsv } from './room/recount.mjs';
 import { few } from './room/sampling.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
+import { named } from './room/taken_home.mjs';
 
 const { default: readSheets } = need('read-excel-file/node');
 const { unzipSync } = need('fflate');
@@ -175,13 +176,14 @@ test('with every download in hand nobody finds two ballots of one voter, but in 
     .split('\n')
     .map((line) => JSON.parse(line));
   const opened = new Map(entries.filter(({ type }) => type === 'open').map(({ item, at }) => [item, at]));
-  for (const { type, item, at, group } of entries) {
+  for (const { type, item, at, group, voter } of entries) {
     assert.match(at ?? ':00Z', /:00Z$/, 'no time is finer than a minute');
-    if (type === 'sealed') assert.equal(at, opened.get(item));
-    if (type === 'ballot') assert.ok(group && !item.startsWith('s'), `a ballot on ${item} and its group`);
+    if (type === 'sealed' && item.startsWith('s')) assert.equal(at, opened.get(item));
+    if (type === 'ballot') assert.ok(group && item.startsWith('n'), `a ballot on ${item} and its group`);
+    if (type === 'opened') assert.deepEqual([voter, !!group], [undefined, item.startsWith('p')]);
   }
   // While they are sealed, secret ballots have voters: other ones in each vote.
-  const sealed = entries.filter(({ type }) => type === 'sealed');
+  const sealed = entries.filter(({ type, item }) => type === 'sealed' && item.startsWith('s'));
   assert.equal(sealed.length, 2 * 14);
   const texts = sealed.map(({ item, at, voter, once, sealed: text }) => ({ item, texts: [at, voter, once, text] }));
   assert.deepEqual(linked(texts), []);
@@ -192,8 +194,7 @@ test('with every download in hand nobody finds two ballots of one voter, but in 
     assert.deepEqual(linked(of('p1', 'p2', 's1', 'n1')), [], `${download}, beside a vote by name`);
     // The same search finds everybody where it should: it is not blind.
     assert.ok(linked(of('n1', 'n2')).length >= 14, download);
-    // An anonymous ballot has its minute, so a voter who is alone in that minute can be followed. A secret one must not have it.
-    assert.deepEqual(linked(of('p3', 'p4')), [DAYS[2]], download);
+    assert.deepEqual(linked(of('p3', 'p4')), [], `${download}, with a voter who was alone on their day`);
     const joined = entries.filter(({ type }) => type === 'join').map(({ participant }) => participant);
     assert.equal(new Set(joined).size, 14);
     for (const { item, texts } of of('p1', 'p2', 's1', 's2'))
@@ -242,34 +243,45 @@ test('while a secret vote goes on, no download and no address tells how it stand
   };
   await all('before');
   await desk.act('close', { item: 'before' });
-  const earlier = (await running.log('jsonl')).split('\n').filter((line) => line.includes('"entry":'));
   await all('kept');
   await assert.rejects(desk.act('reveal', { item: 'kept' }), /bad-act/);
 
   const entriesOf = (text) => text.split('\n').filter((line) => line.includes('"entry":'));
-  const log = await running.log('jsonl');
-  assert.deepEqual(entriesOf(log), earlier);
-  assert.ok(!(await running.log('csv')).includes('kept,'));
+  const log = await running.log('jsonl'),
+    kept = entriesOf(log)
+      .map((line) => JSON.parse(line))
+      .filter(({ item, voter }) => item === 'kept' && voter);
+  assert.deepEqual(
+    kept.map(({ type, ballot }) => [type, ballot]),
+    Array(3).fill(['sealed', undefined]),
+  );
+  const choicesIn = (csv) =>
+    named(readCsv(csv))
+      .filter(({ event, choices }) => event === 'ballot' && choices)
+      .map(({ item }) => item);
+  assert.deepEqual(choicesIn(await running.log('csv')), Array(3).fill('before'));
   assert.deepEqual(
     (await running.results()).items.map(({ id }) => id),
     ['before'],
   );
   const reportOf = () => running.get(`/api/workshops/${running.code}/report.html?lang=en`, running.keys.organiser);
-  assert.ok(!(await reportOf()).includes('data-item="kept"'), 'the report has no sheet of it');
-  assert.match(await reportOf(), new RegExp(`data-ends-early>This export stops at entry ${earlier.length} `));
+  const sheetOf = (report, item) => report.split(`data-item="${item}"`)[1]?.split('</section>')[0] ?? '';
+  assert.match(sheetOf(await reportOf(), 'before'), /<td class="num">3<\/td>/);
+  assert.doesNotMatch(sheetOf(await reportOf(), 'kept'), /<td class="num">3<\/td>/);
+  assert.doesNotMatch(await reportOf(), /data-ends-early/);
   const { body } = await archiveOf(running);
-  assert.ok(!inside(body, running, 'log.csv').includes('kept,'));
-  assert.match(inside(body, running, 'READ-ME.txt'), /This export stops at entry/);
+  assert.deepEqual(choicesIn(inside(body, running, 'log.csv')), Array(3).fill('before'));
+  assert.doesNotMatch(inside(body, running, 'READ-ME.txt'), /This export stops at entry/);
   const [{ log_key }] = running.ready.workshops;
   const verified = (input) => commandOutput(['verify', '-', '--key', log_key], { input, encoding: 'utf8' });
-  assert.match(verified(log), new RegExp(`: VERIFIED up to entry ${earlier.length},`));
+  assert.match(verified(log), new RegExp(`: VERIFIED up to entry ${entriesOf(log).length},`));
   const exported = commandOutput(['export', running.code, '--data', join(running.folder, 'data')], {
     encoding: 'utf8',
   });
   assert.equal(exported, log);
 
   await desk.act('close', { item: 'kept' });
-  assert.ok((await reportOf()).includes('data-item="kept"') && !(await reportOf()).includes('data-ends-early'));
+  assert.match(sheetOf(await reportOf(), 'kept'), /<td class="num">3<\/td>/);
   const whole = await running.log('jsonl');
   assert.equal(
     entriesOf(whole).filter((line) => line.includes('"type":"opened"') && line.includes('"item":"kept"')).length,
@@ -364,6 +376,43 @@ inEachEngine(
       assert.deepEqual(new Set(shown.numbers), new Set(['']), 'option numbers would read as counts');
     });
 
+    test('a secret round that is annulled while open is never counted, and the console offers no way back', async (t) => {
+      const running = await server(t, agenda(vote('kept', 'secret'))),
+        byWire = await facilitator(t, running),
+        [voter] = await voters(t, running, ['tanneries']),
+        desk = await Desk.open(await place.context(t), running);
+      await desk.setsLanguage('en');
+      await byWire.act('open', { item: 'kept' });
+      voter.cast('kept', { choice: 'b' });
+      await voter.settled();
+      const seesWarning = () =>
+        desk.sees('the dialog warns', () =>
+          document.querySelector('[data-dialog] .warning')?.textContent.includes('will never be counted'),
+        );
+      await desk.presses('round');
+      await seesWarning();
+      assert.equal(await desk.page.eval(() => document.querySelectorAll('[data-dialog] .warning').length), 1);
+      await desk.click('[data-act="cancel"]');
+
+      await byWire.act('void', { item: 'kept', text: 'Sample reason' });
+      await desk.seesStatus('closed');
+      await desk.presses('void');
+      await seesWarning();
+      const ways_back = '[data-act="void-restore"], [data-act="open-again"]';
+      assert.equal(await desk.page.eval((selector) => !!document.querySelector(selector), ways_back), false);
+      await desk.click('[data-act="cancel"]');
+
+      for (const command of ['round', 'open']) await byWire.act(command, { item: 'kept' });
+      voter.cast('kept', { choice: 'a' }, { round: 2 });
+      await voter.settled();
+      await byWire.act('close', { item: 'kept' });
+      await desk.sees('the new round has a result', () => !!document.querySelector('[data-count="1"]'));
+      await desk.presses('round');
+      await desk.sees('repeating a counted round has another warning', () =>
+        document.querySelector('[data-dialog] .warning')?.textContent.includes('can reveal that person’s secret vote'),
+      );
+    });
+
     test('desk, stage and records say what kind of vote it is, and the desk shows no result of a secret one that is open', async (t) => {
       const running = await server(t, agenda(vote('kept', 'secret')));
       const byWire = await facilitator(t, running);
@@ -389,10 +438,7 @@ inEachEngine(
         'the records have it open',
         () => !!document.querySelector('.chip-secrecy[data-secrecy=secret]'),
       );
-      await watching.sees('the records say that files end early', () =>
-        document.querySelector('.note-open').textContent.startsWith('هناك تصويت سري مفتوح'),
-      );
-      assert.equal(await watching.checks(), 'withheld', 'the check does not cry wolf over a log that is kept back');
+      assert.equal(await watching.checks(), 'right', 'the turnout of an open round can be verified');
       await stage.sees('the stage has its mark', () => !!document.querySelector('.tag-secrecy[data-secrecy=secret]'));
       await byWire.act('close', { item: 'kept' });
       await byWire.act('reveal', { item: 'kept' });

@@ -5,6 +5,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { agenda } from './room/agenda.mjs';
+import { storedBallots } from './room/ballots.mjs';
 import { Link } from './room/link.mjs';
 import { Phone, Stage } from './room/people.mjs';
 import { recount } from './room/recount.mjs';
@@ -22,10 +23,7 @@ async function openVote(t, item) {
   return { running, desk };
 }
 
-const ballotsIn = async (running) =>
-  recount(await running.log('jsonl'))
-    .entries.filter(({ type }) => type === 'ballot')
-    .map(({ ballot }) => ballot);
+const ballotsIn = async (running) => (await storedBallots(running)).map(({ ballot }) => ballot);
 
 inEachEngine(
   'a voter',

@@ -1,6 +1,7 @@
 // A self-paced survey for tests.
 
 import { agenda } from './agenda.mjs';
+import { storedBallots } from './ballots.mjs';
 import { facilitator, server } from './suite.mjs';
 
 /** An opening slide, then single choices q1 … qN. @param {number} count @param {Record<string, object>} [changes] by question id */
@@ -24,12 +25,6 @@ export async function survey(t, plan, args) {
     for (const { id, kind } of plan.items) if (kind === 'vote') await desk.act(command, { item: id, ...members });
   };
   /** Each logged ballot as its item and content. */
-  const ballots = async () =>
-    (await running.log('jsonl'))
-      .trim()
-      .split('\n')
-      .map((line) => JSON.parse(line))
-      .filter(({ type }) => type === 'ballot')
-      .map(({ item, ballot }) => [item, ballot]);
+  const ballots = async () => (await storedBallots(running)).map(({ item, ballot }) => [item, ballot]);
   return { running, desk, forEachVote, ballots };
 }
