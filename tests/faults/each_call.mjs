@@ -7,6 +7,7 @@
 
 import { Broken } from '../kill/season.mjs';
 import { get } from '../support/http.mjs';
+import { timeLimit } from '../support/time_limit.mjs';
 import { advice, must, until, Workshop } from './short_run.mjs';
 
 const [stride, mostSeconds, seed] = [process.argv[2] ?? 1, process.argv[3] ?? 3600, process.argv[4] ?? 0].map(Number);
@@ -71,9 +72,21 @@ async function vote(workshop, ready, life, deed) {
       'nothing is saved, and /readyz does not say so',
     );
     must(await until(() => !workshop.voter.saving, 2000), 'nothing is saved, and phones are not told');
+  } else {
+    for (const command of ['close', 'open']) await attempt(command);
   }
   if (life.child.exitCode === null && life.child.signalCode === null)
     await workshop.end(life, 'SIGTERM').catch((error) => deed.startsWith('kill') || Promise.reject(error));
+
+  /** A close whose list cannot be saved gets no answer, but the facilitator is told that nothing is saved. */
+  async function attempt(command) {
+    let is_answered = false;
+    workshop.act({ do: command }).then(() => (is_answered = true));
+    must(
+      await until(() => is_answered || !workshop.desk.saving, timeLimit(30_000)),
+      `the facilitator hears nothing after the command to ${command}`,
+    );
+  }
 
   function syncFailed() {
     return /^fdatasync sawt.db-wal/.test(shim.what) && (deed === 'EIO' || deed === 'ENOSPC');

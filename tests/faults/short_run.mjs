@@ -147,17 +147,21 @@ export class Workshop {
     must(ready, `on a sound disk it does not start again:\n${life.stderr}`);
     must(ready.workshops.length === 1, `after a restart there are ${ready.workshops.length} workshops`);
     await this.enter(ready);
-    await this.auditServed(ready);
+    const isCloseFinished = async () => (await this.auditServed(ready), !this.auditor.is_listing);
+    must(await until(isCloseFinished), 'after the restart an interrupted close is not finished');
     await this.askAgain();
-    await this.act({ do: 'open' }); // refused where it is open already
+    await this.act({ do: 'close' }); // lists what was acknowledged; refused if the vote never opened
+    await this.act({ do: 'open' });
     const answer = await this.cast();
     must(answer.type === 'receipt', `after the restart a ballot is not acknowledged: ${JSON.stringify(answer)}`);
     must(
       this.ledger.unknown('voter').length + this.ledger.unknown('desk').length === 0,
       'after the restart some get no answer',
     );
+    must((await this.act({ do: 'close' })).type === 'receipt', 'after the restart the vote cannot be closed');
     await this.end(life);
     await this.auditFolder();
+    must(this.auditor.is_all_listed, 'the last log has ballots that are not listed');
   }
 }
 

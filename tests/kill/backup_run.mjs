@@ -1,16 +1,19 @@
 // Copies the data folder with `sawt backup` while a room votes, and starts a server on each copy: what was acknowledged before the copy was
-// begun must be in it, under the same number, and what it serves must be what it counts.
+// begun must be in it, under the same number, and what it serves must be what it counts. Closing its votes shows that it
+// has their keys.
 //
 //   node tests/kill/backup_run.mjs [BACKUPS] [SEED]
 
 import { join } from 'node:path';
 
+import { Facilitator } from '../support/client.mjs';
 import { get } from '../support/http.mjs';
 import { runAsync, scratchFolder } from '../support/program.mjs';
-import { ServerProcess } from '../support/server.mjs';
+import { firstWorkshop, ServerProcess } from '../support/server.mjs';
+import { until } from '../support/until.mjs';
 import { chances } from './chance.mjs';
-import { Auditor, entriesOf, Ledger } from './ledger.mjs';
-import { Broken, pause, Season } from './season.mjs';
+import { Auditor, Ledger } from './ledger.mjs';
+import { Broken, compareTallies, pause, Season } from './season.mjs';
 
 const [backups, seed] = [process.argv[2] ?? 5, process.argv[3] ?? Date.now() % 1e6].map(Number);
 const must = (holds, why) => {
@@ -31,27 +34,27 @@ async function restored(copy, code, known, ledger) {
   must(ready, `a server does not start on the copy:\n${life.stderr}`);
   must(ready.workshops.length === 1 && ready.workshops[0].code === code, 'the copy holds other workshops');
   const asked = (what) => get(ready, `/api/workshops/${code}/${what}`, ready.workshops[0].keys.organiser);
-  const { text } = await asked('log.jsonl');
   for (const [id, one] of ledger.asked)
     if (!known.asked.has(id)) known.asked.set(id, { ...one, receipt: undefined, refused: false });
-  const auditor = new Auditor();
-  const { lost, wrong } = auditor.look(text, known);
-  must(
-    lost.length + wrong.length === 0,
-    `lost ${lost.length}, wrong ${wrong.length}\n${[...lost, ...wrong].slice(0, 20).join('\n')}`,
-  );
-  const { items } = JSON.parse((await asked('results')).text);
-  for (const { key, ballots } of auditor.tallies()) {
-    const [item, number] = key.split('/');
-    const round = items.find(({ id }) => id === item)?.rounds.find((one) => one.round === Number(number));
-    must(
-      round?.ballots === ballots,
-      `${key} has ${ballots} ballots in the copy's log, and its server says ${round?.ballots}`,
-    );
+  const desk = await Facilitator.open(firstWorkshop(ready));
+  for (const { id: item } of desk.welcome.workshop.items.filter(({ status }) => status === 'open')) {
+    const receipt = await desk.act('close', { item });
+    known.ask({ id: receipt.id, by: 'restorer', item });
+    known.receipt(receipt);
   }
+  const auditor = new Auditor(),
+    findings = [];
+  await until('the copy has listed every ballot', async () => {
+    const { lost, wrong } = auditor.look((await asked('log.jsonl')).text, known);
+    findings.push(...lost, ...wrong);
+    return findings.length > 0 || auditor.is_all_listed;
+  });
+  must(findings.length === 0, findings.slice(0, 20).join('\n'));
+  compareTallies(auditor, JSON.parse((await asked('results')).text));
+  desk.close();
   const { code: status } = await life.end('SIGTERM');
   must(status === 0, `the server on the copy ended with ${status}:\n${life.stderr}`);
-  return entriesOf(text).split('\n').length - 1;
+  return auditor.entries;
 }
 
 async function run() {

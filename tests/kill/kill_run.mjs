@@ -4,14 +4,18 @@
 //
 //   node tests/kill/kill_run.mjs [KILLS] [SEED] [MOST_SECONDS]
 //
-// It is killed while ballots are written, while it starts and replays, and while it stops. After `season` kills a new workshop begins
-// in a new folder, so that a long run stays as fast as a short one. The seed gives the same choices again, not the same timing.
+// It is killed while ballots are written, while a vote is opened, closed or reopened, while it starts and replays, and while it stops.
+// After `season` kills a new workshop begins in a new folder, so that a long run stays as fast as a short one.
+// The seed gives the same choices again, not the same timing.
 
 import { program, scratchFolder, stopSignal } from '../support/program.mjs';
 import { chances } from './chance.mjs';
 import { Broken, pause, Season } from './season.mjs';
+import { moments } from './voters.mjs';
 
 const season = 50; // kills
+/** Each as often as it stands here. */
+const ways = [...Array(7).fill('voting'), ...Array(3).fill('starting'), 'stopping', ...moments, ...moments, 'closing'];
 
 const [kills, seed, mostSeconds] = [
   process.argv[2] ?? 100,
@@ -28,6 +32,9 @@ const chance = chances(seed);
 const done = {
   kills: 0,
   voting: 0,
+  opening: 0,
+  closing: 0,
+  reopening: 0,
   starting: 0,
   stopping: 0,
   workshops: 0,
@@ -36,6 +43,9 @@ const done = {
   repeats: 0,
   entries: 0,
   audits: 0,
+  lists: 0,
+  interrupted: 0,
+  reopened: 0,
   annulled: 0,
   corrected: 0,
   hands: 0,
@@ -46,14 +56,17 @@ async function run(rounds) {
   const folder = scratchFolder();
   workshop = new Season(folder.path, chance);
   for (let round = 0; round < rounds && performance.now() < end; round++) {
-    const way = chance.in(0.2) ? 'starting' : chance.in(0.1) ? 'stopping' : 'voting';
+    const way = chance.of(ways);
     await lifeThatEnds(way).catch((error) => {
       error.message = `in a run that was to be killed while ${way}: ${error.message}`;
       throw error;
     });
     done.kills += 1;
     done[way] += 1;
-    if (workshop.code && round % 10 === 9) await workshop.auditFolder();
+    if (way === 'closing' || (workshop.code && round % 10 === 9)) {
+      await workshop.auditFolder();
+      if (workshop.auditor.is_listing) done.interrupted += 1;
+    }
   }
   await workshop.lastLife();
   Object.assign(done, sums());
@@ -73,6 +86,8 @@ function sums() {
     repeats: done.repeats + [...ledger.asked.values()].reduce((sum, { answers }) => sum + Math.max(0, answers - 1), 0),
     entries: done.entries + auditor.entries,
     audits: done.audits + audits,
+    lists: done.lists + auditor.lists.size,
+    reopened: done.reopened + auditor.reopened.size,
     annulled: done.annulled + auditor.annulled.size,
     corrected: done.corrected + auditor.present.size,
     hands: done.hands + auditor.abstentions.size,
@@ -87,7 +102,10 @@ async function lifeThatEnds(way) {
   }
   const gone = workshop.enter(await workshop.served(life));
   await workshop.receiptsAre(1 + chance.below(90), life);
-  if (chance.in(0.5)) await pause(chance.between(0, 4));
+  if (moments.includes(way)) {
+    await workshop.reach(way, life);
+    await pause(chance.between(0, workshop.desk.answer_ms));
+  } else if (chance.in(0.5)) await pause(chance.between(0, 4));
   if (way === 'stopping') {
     life.child.kill(stopSignal);
     await pause(chance.between(0, 25));
@@ -95,7 +113,7 @@ async function lifeThatEnds(way) {
   const how = await life.end();
   workshop.people.forEach((one) => one.leave());
   await gone;
-  if (way === 'voting' || how.code !== 0) workshop.killed(how, life);
+  if (way !== 'stopping' || how.code !== 0) workshop.killed(how, life);
 }
 
 function report(lost) {
@@ -103,6 +121,9 @@ function report(lost) {
     kills: many,
     workshops,
     voting,
+    opening,
+    closing,
+    reopening,
     starting,
     stopping,
     asked,
@@ -110,13 +131,18 @@ function report(lost) {
     repeats,
     entries,
     audits,
+    lists,
+    interrupted,
+    reopened,
     annulled,
     corrected,
     hands,
   } = sums();
   console.log(
-    `${many} kills (${voting} while voting, ${starting} while starting, ${stopping} while stopping) in ${workshops} workshops, seed ${seed}: ` +
-      `${asked} asked, ${receipts} receipts, ${repeats} given again, ${annulled} uses of Vote again, ` +
+    `${many} kills (${voting} while voting, ${opening} while opening, ${closing} while closing, ${reopening} while reopening, ` +
+      `${starting} while starting, ${stopping} while stopping) in ${workshops} workshops, seed ${seed}: ` +
+      `${asked} asked, ${receipts} receipts, ${repeats} given again, ` +
+      `${lists} lists (${interrupted} found interrupted), ${reopened} rounds reopened, ${annulled} uses of Vote again, ` +
       `${corrected} corrected numbers present, ${hands} rounds with hands, ${entries} entries, ${audits} audits; ${lost}`,
   );
 }

@@ -2,6 +2,7 @@
 // is the business of those who use this.
 
 import { join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
 
 import { writeAgenda } from '../support/agenda.mjs';
 import { get } from '../support/http.mjs';
@@ -15,7 +16,7 @@ const sockets = 9,
   posting = 3; // voters
 const patienceMs = timeLimit(30000); // a machine that does other things as well
 
-export const pause = (ms) => new Promise((on) => setTimeout(on, ms));
+export const pause = (ms) => setTimeout(ms);
 
 /** A promise that was broken, with what shows it. */
 export class Broken extends Error {}
@@ -34,11 +35,12 @@ export class Season {
   constructor(folder, chance, data = join(folder, 'data')) {
     this.data = data;
     this.words = [writeAgenda(folder), '--data', data];
-    this.people = [new Facilitator('desk', this.ledger, chance)];
+    this.desk = new Facilitator('desk', this.ledger, chance);
+    this.people = [this.desk];
     for (let i = 0; i < sockets; i++) this.people.push(new Voter(`voter-${i}`, this.ledger, chance));
     for (let i = 0; i < posting; i++) this.people.push(new PostingVoter(`poster-${i}`, this.ledger, chance));
     const posters = this.people.filter((one) => one instanceof PostingVoter);
-    this.people[0].onSight = (items) => posters.forEach((one) => one.lookAt(items));
+    this.desk.onSight = (items) => posters.forEach((one) => one.lookAt(items));
   }
 
   start = (env) => new ServerProcess(this.words, { env });
@@ -64,7 +66,11 @@ export class Season {
           `${what}: ${error.cause ?? error}; the program ${how ? `ended with ${how.code ?? how.signal}` : 'still runs'}:\n${life.stderr}`,
         );
       });
-    this.audit((await asked('log.jsonl')).text);
+    const deadline = performance.now() + patienceMs;
+    do {
+      this.audit((await asked('log.jsonl')).text);
+      if (performance.now() > deadline) fail('an interrupted close is not finished after the restart');
+    } while (this.auditor.is_listing);
     compareTallies(this.auditor, JSON.parse((await asked('results')).text));
     return ready;
   }
@@ -85,6 +91,16 @@ export class Season {
     }
   }
 
+  /** Until the facilitator has sent that command. @param {import('./voters.mjs').Moment} moment */
+  async reach(moment, life) {
+    const is_reached = await Promise.race([
+      this.desk.reach(moment).then(() => true),
+      life.ended.then(() => false),
+      setTimeout(patienceMs, false, { ref: false }),
+    ]);
+    if (!is_reached) fail(`the facilitator does not get to ${moment} a vote; the program says:\n${life.stderr}`);
+  }
+
   async auditFolder() {
     const { stdout: text, code, stderr } = await exportLog(this.code, this.data);
     if (code !== 0) fail(`sawt export ended with ${code}: ${stderr}`);
@@ -92,7 +108,7 @@ export class Season {
     return text;
   }
 
-  /** All whose answer was lost ask again and learn the truth; then it is stopped in peace, and the last log is held against everything. */
+  /** All whose answer was lost ask again and learn the truth; then the votes are closed, it is stopped in peace, and the last log is held against everything. */
   async lastLife() {
     const life = this.start();
     for (const one of this.people) one.quiet = true;
@@ -103,12 +119,19 @@ export class Season {
       await pause(5);
       if (performance.now() > until) fail('some who ask again get no answer');
     }
+    this.desk.closeAll();
+    while (!this.desk.has_closed_all) {
+      await pause(5);
+      if (performance.now() > until) fail('the votes cannot be closed');
+    }
     const how = await life.end(stopSignal);
     this.people.forEach((one) => one.leave());
     await gone;
     if (how.code !== 0 && stopSignal !== 'SIGKILL')
       fail(`told to stop, it ended with ${how.code ?? how.signal}:\n${life.stderr}`);
-    const missed = missedDamage(await this.auditFolder(), this.ledger);
+    const log = await this.auditFolder();
+    if (!this.auditor.is_all_listed) fail('the last log has ballots that are not listed');
+    const missed = missedDamage(log, this.ledger);
     if (missed.length > 0) fail(`this test would not notice: ${missed.join(', ')}`);
   }
 
@@ -122,13 +145,10 @@ export class Season {
 
 /** What the results address says, against the count of an auditor. */
 export function compareTallies(auditor, { items }) {
-  for (const { key, ballots, scores } of auditor.tallies()) {
+  for (const { key, ballots, scores } of auditor.tallies().filter(({ ballots }) => ballots > 0)) {
     const [item, number] = key.split('/');
     const round = items.find(({ id }) => id === item)?.rounds.find((one) => one.round === Number(number));
-    // The result of an open round holds ballots back. The audit of the log covers them.
-    const differs =
-      round?.status !== 'open' &&
-      Object.entries(scores).some(([option, score]) => round?.result.scores[option] !== score);
+    const differs = Object.entries(scores).some(([option, score]) => round?.result?.scores[option] !== score);
     if (round?.ballots !== ballots || differs)
       fail(`${key} has ${ballots} ballots ${JSON.stringify(scores)}; the program says ${JSON.stringify(round)}`);
   }

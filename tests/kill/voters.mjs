@@ -3,6 +3,7 @@
 // what they were told stands in the ledger.
 
 import { request, Agent } from 'node:http';
+import { isDeepStrictEqual } from 'node:util';
 
 import { sampleAgenda } from '../support/agenda.mjs';
 import { need } from '../support/packages.mjs';
@@ -107,7 +108,9 @@ export class Voter extends Person {
     for (const asked of this.ledger.of(this.name)) {
       const shown = mine[asked.item];
       if (!asked.receipt || asked.round !== this.items.get(asked.item).round) continue;
-      if (shown?.round !== asked.round || shown.entry < asked.receipt.entry)
+      const is_altered =
+        shown?.entry === asked.receipt.entry && shown.ballot && !isDeepStrictEqual(shown.ballot, asked.ballot);
+      if (shown?.round !== asked.round || shown.entry < asked.receipt.entry || is_altered)
         this.ledger.complaints.push(
           `${this.name} was told entry ${asked.receipt.entry} is counted on ${asked.item}, and is now shown ${JSON.stringify(shown ?? null)}`,
         );
@@ -235,10 +238,54 @@ export class PostingVoter extends Voter {
   }
 }
 
+/** @typedef {'opening' | 'closing' | 'reopening'} Moment */
+
+/** For each moment, the status that a vote must have, and the command. */
+const MOMENTS = { opening: ['waiting', 'open'], closing: ['open', 'close'], reopening: ['closed', 'open'] };
+/** The command that takes a vote to its next status. */
+const NEXT_COMMAND = { waiting: 'open', open: 'close', closed: 'round' };
+
+/** @type {Moment[]} */
+export const moments = Object.keys(MOMENTS);
+
 /** Opens both votes. Now and then it counts hands, or ends one and corrects its number present, reopens it, adds a round or uses Vote again. */
 export class Facilitator extends Person {
   items = new Map();
-  acts = 0;
+  /** How long the last command waited for its answer. */
+  answer_ms = 20;
+  #sent_ms = 0;
+  #is_idle = false;
+  #closes_all = false;
+  /** @type {{moment: Moment, reached: () => void} | null} */
+  #aim = null;
+
+  /** Leads up to a command, so that a fault can strike while it is under way. @param {Moment} moment @returns {Promise<void>} when it is sent */
+  reach(moment) {
+    return new Promise((reached) => {
+      this.#aim = { moment, reached };
+      this.#wake();
+    });
+  }
+
+  /** Closes every vote and leaves it closed, until this is called with false. */
+  closeAll(wanted = true) {
+    this.#closes_all = wanted;
+    this.#wake();
+  }
+
+  /** Whether no command is under way, and no vote is open. */
+  get has_closed_all() {
+    return this.#is_idle && this.items.values().every(({ status }) => status !== 'open');
+  }
+
+  #wake() {
+    if (this.here && this.#is_idle) this.next();
+  }
+
+  enter(ready) {
+    this.#is_idle = false;
+    return super.enter(ready);
+  }
 
   hello() {
     return { type: 'hello', role: 'facilitator', key: this.ready.workshops[0].keys.facilitator, lang: 'en' };
@@ -257,22 +304,40 @@ export class Facilitator extends Person {
   }
 
   told() {
+    this.answer_ms = performance.now() - this.#sent_ms;
     if (this.ledger.unknown(this.name).length === 0) this.next();
   }
 
   next() {
+    clearTimeout(this.timer);
+    this.#is_idle = true; // until it sends a command
     const votes = [...this.items.values()].filter(({ replaced_by }) => !replaced_by),
       waiting = votes.find(({ status }) => status !== 'open');
+    if (this.#closes_all) {
+      const open = votes.find(({ status }) => status === 'open');
+      return open && this.act('close', open.id);
+    }
+    if (this.#aim) return this.#approach(votes);
     if (waiting?.status === 'closed' && this.chance.in(0.4))
       return this.act('attendance', waiting.id, {
         round: waiting.round,
         present: 20 + this.chance.below(40),
         text: 'Sample',
       });
-    if (waiting) return this.act(waiting.status === 'closed' && this.chance.in(0.7) ? 'round' : 'open', waiting.id);
+    if (waiting) return this.act(waiting.status === 'closed' && this.chance.in(0.5) ? 'round' : 'open', waiting.id);
     // Most servers are killed within 300 ms, so some commands must come sooner.
     const delay_ms = this.chance.in(0.4) ? this.chance.below(30) : this.chance.between(300, 3000);
     this.timer = setTimeout(() => this.here && !this.quiet && this.#end(this.chance.of(votes)), delay_ms);
+  }
+
+  #approach(votes) {
+    const { moment, reached } = this.#aim,
+      [needed, command] = MOMENTS[moment],
+      fitting = votes.filter(({ status }) => status === needed);
+    if (fitting.length === 0) return this.act(NEXT_COMMAND[votes[0].status], votes[0].id);
+    this.#aim = null;
+    this.act(command, this.chance.of(fitting).id);
+    reached();
   }
 
   #end({ id: item, round, method }) {
@@ -294,6 +359,8 @@ export class Facilitator extends Person {
 
   again(asked) {
     asked.flying += 1;
+    this.#is_idle = false;
+    this.#sent_ms = performance.now();
     this.link.send(asked.message);
   }
 }

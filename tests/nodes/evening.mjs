@@ -2,11 +2,13 @@
 // any node signs. `audit` holds all of it against the log.
 
 import { createHash } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
 
 import { Auditor, entriesOf, Ledger } from '../kill/ledger.mjs';
 import { Broken, compareTallies, pause } from '../kill/season.mjs';
 import { Facilitator, PostingVoter, Voter } from '../kill/voters.mjs';
 import { get } from '../support/http.mjs';
+import { timeLimit } from '../support/time_limit.mjs';
 import { until } from '../support/until.mjs';
 import { Databases } from './databases.mjs';
 import { startNodes, stopNodes } from './nodes.mjs';
@@ -28,12 +30,6 @@ const roaming = (Kind) =>
     }
   };
 
-/** A ballot that was refused as late at one node may still be on its way at another: so a round that is closed stays so. */
-class Desk extends roaming(Facilitator) {
-  act = (what, item, fields) =>
-    super.act(what === 'open' && this.items.get(item).status === 'closed' ? 'round' : what, item, fields);
-}
-
 const sha256 = (...parts) => parts.reduce((hash, part) => hash.update(part), createHash('sha256')).digest();
 
 /** Of RFC 6962, for each length of the log, as a checkpoint says it. */
@@ -50,7 +46,7 @@ function rootsOf(text) {
 }
 
 export class Evening {
-  ledger = new Ledger();
+  ledger = new Ledger({ has_nodes: true });
   auditor = new Auditor();
   signed = new Set();
   /** A node that nobody goes to for a while, so that it only looks. */
@@ -61,9 +57,10 @@ export class Evening {
     const its = Object.assign(new Evening(), { chance, databases: await Databases.start() });
     its.nodes = await startNodes(its.databases, 3);
     const made = (Kind, name) => new (roaming(Kind))(name, its.ledger, chance),
-      desk = new Desk('desk', its.ledger, chance),
+      desk = made(Facilitator, 'desk'),
       poster = made(PostingVoter, 'poster');
     desk.onSight = (items) => poster.lookAt(items);
+    its.desk = desk;
     its.people = [desk, poster, ...Array.from({ length: voters }, (_, i) => made(Voter, `voter-${i}`))];
     its.busy = [...its.people.map((one) => its.#roam(one)), ...its.nodes.map((one) => its.#witness(one))];
     await its.goesOn();
@@ -101,37 +98,63 @@ export class Evening {
     return until('ballots are acknowledged', () => this.ledger.receipts >= many);
   }
 
-  /** A log against all that was told and signed before it was asked for. */
-  hold(text, signed = this.signed) {
-    const roots = new Set(rootsOf(text)),
-      { lost, wrong } = this.auditor.look(text, this.ledger),
-      all = [
-        ...lost,
-        ...wrong,
-        ...[...signed].filter((one) => !roots.has(one)).map((one) => `a checkpoint is of no log: ${one}`),
-      ];
-    if (all.length > 0) throw new Broken(all.join('\n'));
+  /**
+   * Until the facilitator has sent that command, and a random part of the time that its answer may take.
+   * @param {import('../kill/voters.mjs').Moment} moment
+   * @returns {Promise<import('./nodes.mjs').Node>} the node that got it
+   */
+  async reach(moment) {
+    const node = await Promise.race([
+      this.desk.reach(moment).then(() => this.nodes.find(({ ready }) => ready === this.desk.ready)),
+      sleep(timeLimit(30_000), null, { ref: false }),
+    ]);
+    if (!node) throw new Broken(`the facilitator does not get to ${moment} a vote`);
+    await pause(this.chance.between(0, Math.min(this.desk.answer_ms, 100)));
+    return node;
   }
 
+  /** A log against all that was told and signed before it was asked for. */
+  hold(text) {
+    const findings = this.#findingsIn(text, this.signed);
+    if (findings.length > 0) throw new Broken(findings.join('\n'));
+  }
+
+  #findingsIn(text, signed) {
+    const roots = new Set(rootsOf(text)),
+      { lost, wrong } = this.auditor.look(text, this.ledger);
+    return [
+      ...lost,
+      ...wrong,
+      ...[...signed].filter((one) => !roots.has(one)).map((one) => `a checkpoint is of no log: ${one}`),
+    ];
+  }
+
+  /** Closes the votes first, because only their lists show what the ballots say. */
   async audit() {
     for (const node of this.nodes) await node.saves();
     await this.goesOn();
     for (const one of this.people) one.quiet = true;
-    const seen = await until('all have their answers, and all nodes the same log', async () => {
-      if (this.people.some((one) => this.ledger.unknown(one.name).length > 0)) return false;
+    const haveAnswers = () => this.people.every((one) => this.ledger.unknown(one.name).length === 0);
+    await until('all have their answers', haveAnswers);
+    this.desk.closeAll();
+    const seen = await until('all nodes have the same log, with every ballot listed', async () => {
+      if (!haveAnswers() || !this.desk.has_closed_all) return false;
       const signed = [...this.signed],
         { receipts } = this.ledger,
         each = (what) => Promise.all(this.nodes.map(async (node) => (await node.read(what)).text)),
         logs = await each('log.jsonl'),
         results = await each('results');
-      return new Set(logs).size === 1 && receipts === this.ledger.receipts && { signed, log: logs[0], results };
+      if (new Set(logs).size > 1 || receipts !== this.ledger.receipts) return false;
+      const findings = this.#findingsIn(logs[0], signed);
+      return (findings.length > 0 || this.auditor.is_all_listed) && { findings, results };
     });
-    this.hold(seen.log, seen.signed);
+    if (seen.findings.length > 0) throw new Broken(seen.findings.join('\n'));
     for (const text of seen.results) compareTallies(this.auditor, JSON.parse(text));
     for (const one of this.people) {
       one.quiet = false;
       one.leave();
     }
+    this.desk.closeAll(false);
     await this.goesOn();
   }
 

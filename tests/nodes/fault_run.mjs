@@ -1,10 +1,12 @@
 // What a person was told is saved survives the loss of any machine, and no node shows what could still vanish. Three database servers
-// and three nodes go through one fault after another while a hall votes; after each, all is audited. At the end the controls must fail.
+// and three nodes go through one fault after another while a hall votes, most of them while a vote is opened, closed or reopened.
+// After each, all is audited. At the end the controls must fail.
 //
 //   fault_run.mjs [FAULTS [SEED [VOTERS]]]     without a number each kind once, and no wildcard control
 
 import { chances } from '../kill/chance.mjs';
 import { Broken, pause } from '../kill/season.mjs';
+import { moments } from '../kill/voters.mjs';
 import { runAsync } from '../support/program.mjs';
 import { until } from '../support/until.mjs';
 import { standbyNames } from './databases.mjs';
@@ -48,6 +50,14 @@ const faults = {
     await node.end();
     await evening.goesOn();
     await node.start();
+  },
+  async "the facilitator's node is killed during each of two closes, and the reopening between them"(evening) {
+    for (const moment of ['closing', 'reopening', 'closing']) {
+      const node = await evening.reach(moment);
+      await node.end();
+      await evening.goesOn();
+      await node.start();
+    }
   },
   async 'a node is frozen with the lock in its hand'(evening, node) {
     const { primary } = evening.databases;
@@ -162,6 +172,8 @@ const kinds = Object.keys(faults),
   chance = chances(seed),
   eveningLength = 2 * kinds.length; // then another one begins, so that logs stay short enough to be read after each fault
 let receipts = 0,
+  lists = 0,
+  reopened = 0,
   annulled = 0,
   corrected = 0,
   hands = 0,
@@ -170,9 +182,10 @@ for (let done = 0; done < many;) {
   const evening = await Evening.begin(chance, voters);
   try {
     for (const end = Math.min(many, done + eveningLength); done < end; done++) {
-      const kind = done < kinds.length ? kinds[done] : chance.of(kinds);
-      console.log(`${Math.round(process.uptime())} s, fault ${done + 1}: ${kind}`);
-      await faults[kind](evening, chance.of(evening.nodes));
+      const kind = done < kinds.length ? kinds[done] : chance.of(kinds),
+        moment = chance.of(['voting', 'closing', ...moments]);
+      console.log(`${Math.round(process.uptime())} s, fault ${done + 1}, while ${moment}: ${kind}`);
+      await faults[kind](evening, moment === 'voting' ? chance.of(evening.nodes) : await evening.reach(moment));
       await evening.databases.whole();
       await evening.audit();
     }
@@ -186,6 +199,8 @@ for (let done = 0; done < many;) {
   }
   await evening.end();
   receipts += evening.ledger.receipts;
+  lists += evening.auditor.lists.size;
+  reopened += evening.auditor.reopened.size;
   annulled += evening.auditor.annulled.size;
   corrected += evening.auditor.present.size;
   hands += evening.auditor.abstentions.size;
@@ -198,7 +213,8 @@ await Promise.all(
   }),
 );
 console.log(
-  `${many} faults, ${receipts} receipts, ${annulled} uses of Vote again, ${corrected} corrected numbers present, ` +
+  `${many} faults, ${receipts} receipts, ${lists} lists, ${reopened} rounds reopened, ` +
+    `${annulled} uses of Vote again, ${corrected} corrected numbers present, ` +
     `${hands} rounds with hands, lost 0; ${signed} checkpoints, all of the log; ${Object.keys(controls).length} controls were caught`,
 );
 process.exit(0);
