@@ -80,14 +80,14 @@ test('an imported workshop of 0.4.0 declares the newest log version once, with i
     linesAt = async (hall) => (await logOf(hall)).split('\n').filter((line) => line.includes('"entry":')),
     stored = await linesAt(halls[0]),
     desks = await Promise.all(halls.map((hall) => Facilitator.open(hall)));
-  assert.doesNotMatch(stored.join('\n'), /"(format|version)":10/);
+  assert.doesNotMatch(stored.join('\n'), /"(format|version)":11/);
   assert.deepEqual(await linesAt(halls[1]), stored);
 
   await Promise.all(desks.map((desk) => desk.act('show', { view: 'black' })));
   const added = (await linesAt(halls[2])).slice(stored.length).map((line) => JSON.parse(line));
   assert.deepEqual(
     added.map(({ type, version }) => version ?? type),
-    [10, 'show', 'show', 'show'],
+    [11, 'show', 'show', 'show'],
   );
 });
 

@@ -125,7 +125,7 @@ test('a workshop is prepared at A, held at B with the cards of A, and tracked at
   ])
     assert.equal(everything.includes(secret), false);
   assert.equal(everything.includes('Second-name'), false);
-  assert.equal(JSON.parse(membersOf(file).get('secrets.json')).rounds, undefined);
+  assert.deepEqual(Object.keys(JSON.parse(membersOf(file).get('secrets.json')).rounds), ['priorities/1']);
 });
 
 test('a template has only the agenda and its images, and starts a new workshop each time', async (t) => {
