@@ -84,7 +84,8 @@ export class Audience {
 
   /**
    * A tally has the previous result until a slow count finishes. The server then sends it again, but not to a watcher
-   * whose projector has moved on.
+   * whose projector has moved on. The facilitator's records say how many ballots there are: a watcher's own are renewed
+   * only by commands, so they lag behind the tallies of an open round.
    * @param {World} world
    */
   async waitForCounts(world) {
@@ -94,7 +95,12 @@ export class Audience {
         (ballots + since === record.ballots &&
           (record.status === 'open' || since > 0 || result.turnout.ballots === ballots)),
       talliesNow = async () => {
-        const { tallies, workshop } = await this.say(world, this.#hello(world)),
+        const { tallies } = await this.say(world, this.#hello(world)),
+          { workshop } = await world.ask(world.desk, {
+            type: 'hello',
+            role: 'facilitator',
+            key: world.keys.facilitator,
+          }),
           pushed = this.#newest(world),
           recordOf = ({ item, round }) => workshop.items.find(({ id }) => id === item).rounds[round - 1];
         return tallies

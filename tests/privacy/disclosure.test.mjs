@@ -2,8 +2,6 @@
 // Whoever must not learn them gets the same from both, on sockets and on every route, apart from hashes, nonces and times.
 
 import assert from 'node:assert/strict';
-import { cpSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
 import { after, before, describe } from 'node:test';
 
 import { chances } from '../kill/chance.mjs';
@@ -14,7 +12,7 @@ import { addLink, addWatchLink, addWorkspace, api } from '../workspaces/programm
 import { mustSucceed, nameOf, parseRoutes, routes } from './routes.mjs';
 import { Twins } from './twins.mjs';
 import { agendaOf, WorkshopDay } from './workshop_day.mjs';
-import { World } from './world.mjs';
+import { copyData, World } from './world.mjs';
 
 const seed = Number(process.env.SAWT_SEED ?? 1);
 const ROOM = ['public', 'voter', 'tablet', 'projector'];
@@ -69,7 +67,6 @@ const servers = [],
   workshops = [],
   succeeded = new Set();
 
-// The second server gets a copy of the first one's data, so that codes, keys and cards are the same in both.
 before(async () => {
   const options = ['--public-url', 'http://vote.example.org', '--messages-per-10s', '100000', '--phone-tallies', '10'];
   servers.push(...(await Promise.all([0, 1].map(() => Server.start(null, options)))));
@@ -89,11 +86,7 @@ before(async () => {
     made.keys.assistant = await assistantKey({ listen: ready.listen, ...made });
     workshops.push({ ...made, links });
   }
-  await Promise.all(servers.map((server) => server.kill()));
-  const [original, copy] = servers.map(({ folder }) => join(folder, 'data'));
-  rmSync(copy, { recursive: true });
-  cpSync(original, copy, { recursive: true });
-  await Promise.all(servers.map((server) => server.restart()));
+  await copyData(servers);
 });
 after(() => Promise.all(servers.map((server) => server.stop())));
 

@@ -102,15 +102,18 @@ for (const has_cards of [false, true])
       assert.deepEqual(leaks, []);
     });
 
-    await t.test('every declared download was searched, and the search finds every marker somewhere', () => {
-      const found = files.flatMap(({ text }) => kindsIn(day, text)),
-        missed = Object.keys(AUDIENCES).filter((path) => files.every(({ name }) => name !== path));
-      assert.deepEqual(
-        [...day.markers.keys()].filter((kind) => !found.includes(kind)),
-        [],
-      );
-      assert.deepEqual(missed, ['hand-over.zip']);
-    });
+    await t.test(
+      'every declared download was searched, and the search finds every marker but a sealed one somewhere',
+      () => {
+        const found = files.flatMap(({ text }) => kindsIn(day, text)),
+          missed = Object.keys(AUDIENCES).filter((path) => files.every(({ name }) => name !== path));
+        assert.deepEqual(
+          [...day.markers.keys()].filter((kind) => !found.includes(kind)),
+          ['replaced response'], // only a voter's last ballot is decrypted
+        );
+        assert.deepEqual(missed, ['hand-over.zip']);
+      },
+    );
 
     await t.test('no message or page for the room has a marker, and a viewer has only the plan', async () => {
       const leaks = new Set();
@@ -159,7 +162,7 @@ for (const has_cards of [false, true])
       for (const name of ['votes.csv', 'votes.xlsx'])
         assert.deepEqual(
           kindsIn(day, textOfFile(name)).filter((kind) => kind.startsWith('receipt')),
-          ['receipt of election'],
+          ['poll', 'ideas', 'priorities', 'projects', 'election'].map((item) => `receipt of ${item}`),
         );
     });
 

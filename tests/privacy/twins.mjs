@@ -19,7 +19,7 @@ const FREQUENT_FOR_VIEWERS = ['revealed_results', 'list_projects', 'get_register
 const isStaff = ({ name }) => name === 'facilitator' || name === 'organiser';
 
 /** @param {string[]} texts two different ones */
-function firstDifference([a, b]) {
+export function firstDifference([a, b]) {
   let at = 0;
   while (a[at] === b[at]) at += 1;
   return [a, b].map((text) => `\n    …${text.slice(Math.max(0, at - 120), at + 120).replaceAll('\n', '⏎')}…`).join('');

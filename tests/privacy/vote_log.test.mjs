@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { openWorkshop, sum, tableOf } from '../plan/vote_log.mjs';
 import { poll } from '../support/agenda.mjs';
 
-/** Both files without their check codes, and without the minutes at which the vote opened and closed. */
+/** Both files without their check codes and receipt codes, and without the minutes at which the vote opened and closed. */
 const contentOf = async (day) =>
   JSON.stringify([await day.sheets(), await day.csv()]).replace(
     /\b[0-9A-Z]{4}-[0-9A-Z]{4}\b|(?<=(Opened|Closed): )\d\d:\d\d/g,
@@ -36,7 +36,7 @@ test('it does not show who cast a ballot, when it arrived, or how that person vo
     for (const [item, letters] of Object.entries(votes)) await hold(day, item, choosing(letters));
     contents.push(await contentOf(day));
   }
-  assert.match(contents[0], /\["Total",5,3\]/);
+  assert.match(contents[0], /\["Total",null,5,3\]/);
   assert.equal(contents[0], contents[1]);
   assert.doesNotMatch(contents[0], /Person/);
 });
@@ -49,7 +49,7 @@ test('a hidden response shows neither in its row nor in the order of the rows', 
     await day.act('cover', { item: 'v', word, text: 'Sample reason' });
     contents.push(await contentOf(day));
   }
-  assert.match(contents[0], /\[1,"market"\]/);
+  assert.match(contents[0], /\[1,"","market"\]/);
   assert.equal(contents[0], contents[1]);
 });
 

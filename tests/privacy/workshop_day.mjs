@@ -22,7 +22,6 @@ export const IMAGE = { data: picture.toString('base64'), hash: hashOf(picture) }
 export const tokenOf = (name) => createHash('sha256').update(name).digest('hex').slice(0, 32);
 
 const PEOPLE = [0, 1, 2, 3, 4, 5, 6, 7];
-const HALVES = [PEOPLE.slice(0, 4), PEOPLE.slice(4)]; // by the order of joining
 const OPTIONS = ['lab', 'school', 'water'];
 const options = OPTIONS.map((id) => ({ id, text: `Sample ${id}` }));
 
@@ -177,16 +176,13 @@ export class WorkshopDay {
     );
   }
 
-  /**
-   * Who sends the messages of a `slot` about one subject. Where that is the secret, it is another person in the second workshop: one
-   * of the same half, because an exclusion may tell which half a ballot is from.
-   */
+  /** Who sends the messages of a `slot` about one subject. Where that is the secret, it is another person in the second workshop. */
   #senderOf(world, subject, slot) {
     if (!this.#casters.has(subject)) {
-      const shift = 1 + this.random.below(3);
+      const shift = 1 + this.random.below(PEOPLE.length - 1);
       this.#casters.set(
         subject,
-        HALVES.flatMap((half) => half.map((_, at) => half[(at + shift) % half.length])),
+        PEOPLE.map((at) => (at + shift) % PEOPLE.length),
       );
     }
     const is_secret = ['card on a phone', 'card on the tablet', 'name behind a ballot'].some(this.#varies);
@@ -243,7 +239,7 @@ export class WorkshopDay {
     }
     await this.#must({ do: 'close', item });
     await this.#pry(item, round);
-    if (item === 'priorities') await this.#tryCutOffs(item);
+    if (item === 'priorities') await this.#tryExclusion(item);
     await this.twins.glance();
     if (differs) await this.#projectDetails(item, round);
   }
@@ -267,7 +263,7 @@ export class WorkshopDay {
       });
     await ask('arrivals', (world) => world.ask(world.desk, { type: 'arrivals', item, round }));
     if (!this.#varies('card on the tablet')) return;
-    const since = log.findLast(({ type }) => type === 'ballot')?.entry ?? 1;
+    const since = log.findLast(({ type }) => type === 'ballot' || type === 'sealed')?.entry ?? 1;
     for (const person of PEOPLE) {
       const enter = (world, more) =>
         world.ask(world.tablet, {
@@ -291,8 +287,8 @@ export class WorkshopDay {
     // No vote has this round and no question this text, so only a repeated id can succeed.
     await ask("the log's ids, resent with a card", async (world) => {
       const answers = [];
-      for (const { type, id, item: voted_on, do: command } of logs[world.index].slice(-12)) {
-        if (type === 'ballot')
+      for (const { type, once, id = once, item: voted_on, do: command } of logs[world.index].slice(-12)) {
+        if (type === 'ballot' || type === 'sealed')
           answers.push(await world.ask(world.tablet, { type: 'cast', id, item: voted_on, round: 99, ballot: {} }));
         if (type === 'ask' || command === 'ask')
           answers.push(await world.ask(world.tablet, { type: 'ask', id, text: ' ' }));
@@ -301,13 +297,10 @@ export class WorkshopDay {
     });
   }
 
-  /** Excludes the later half, as an honest facilitator might, and tries every other cut-off before and after that. */
-  async #tryCutOffs(item) {
-    if (this.#varies('card on the tablet')) return;
+  /** Two results, with and without the later half, would tell which half a ballot is from. */
+  async #tryExclusion(item) {
     const joins = (await this.twins.worlds[0].readLog()).filter(({ type }) => type === 'join');
-    for (const person of [...this.#shuffled([1, 2, 6, 7]), 4, ...this.#shuffled(PEOPLE)])
-      await this.#try({ do: 'exclude', item, since: joins[person].entry });
-    await this.#try({ do: 'exclude', item });
+    assert.equal((await this.#try({ do: 'exclude', item, since: joins[4].entry })).cause, 'exclude-anonymous');
   }
 
   /** Everyone voted alike in both workshops, but other people may write the reasons. One is hidden before the room sees them. */
@@ -398,7 +391,7 @@ export class WorkshopDay {
       what: vote('helpers', 'plurality', { options: projects, secrecy: 'named', decides: false }),
     });
     await this.#open('helpers');
-    for (const slot of HALVES[0]) await this.#cast('helpers', 1, slot, () => ({ choice: 'one' }));
+    for (const slot of PEOPLE.slice(0, 4)) await this.#cast('helpers', 1, slot, () => ({ choice: 'one' }));
     for (const step of ['close', 'reveal']) await this.#must({ do: step, item: 'helpers' });
     await this.twins.glance();
   }

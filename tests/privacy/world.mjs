@@ -1,6 +1,8 @@
 // One of the two workshops of a comparison: its connections, and what it answers with random values made comparable.
 
+import { cpSync, rmSync } from 'node:fs';
 import { Agent, request } from 'node:http';
+import { join } from 'node:path';
 
 import { unzipped } from '../plan/word_file.mjs';
 import { Connection } from '../support/client.mjs';
@@ -26,6 +28,18 @@ const EMBEDDED_FILE = /(;base64,)[\w+/]*/g;
 export function textOf(bytes) {
   if (bytes.toString('latin1', 0, 2) !== 'PK') return bytes.toString().replace(EMBEDDED_FILE, '$1');
   return [...unzipped(bytes)].map(([name, file]) => `${name}\n${textOf(file)}`).join('\n');
+}
+
+/**
+ * Gives the second server a copy of the first one's data, so that codes, keys and cards are the same in both.
+ * @param {import('../support/server.mjs').Server[]} servers
+ */
+export async function copyData(servers) {
+  await Promise.all(servers.map((server) => server.kill()));
+  const [original, copy] = servers.map(({ folder }) => join(folder, 'data'));
+  rmSync(copy, { recursive: true });
+  cpSync(original, copy, { recursive: true });
+  await Promise.all(servers.map((server) => server.restart()));
 }
 
 export class World {
