@@ -31,7 +31,7 @@ async function opened(ready, workshop) {
   await desk.next(isWelcome);
   desk.send({ type: 'act', id: newId(), do: 'open', item: 'words' });
   await desk.next(({ type, do: what }) => type === 'change' && what === 'open');
-  const voter = await client(ready, workshop, { role: 'voter' });
+  const voter = await client(ready, workshop, { role: 'voter', name: 'Sample' });
   await voter.next(isWelcome);
   return { desk, voter };
 }
@@ -44,13 +44,13 @@ function casts(voter, word) {
   return Promise.race([answer, voter.closed.then((close) => ({ close }))]);
 }
 
-function hall(t) {
+function hall(t, secrecy = 'pseudonymous') {
   const folder = scratchFolder();
   t.after(folder.remove);
   const data = join(folder.path, 'data');
   const files = ['Faulty', 'Sound'].map((title) => {
     const file = join(folder.path, `${title}.json`);
-    const items = [{ id: 'words', kind: 'vote', method: 'words', title: 'In a word?', results: 'live' }];
+    const items = [{ id: 'words', kind: 'vote', method: 'words', title: 'In a word?', results: 'live', secrecy }];
     writeFileSync(file, JSON.stringify(agendaOf(items, { title })));
     return file;
   });
@@ -77,7 +77,7 @@ for (const kind of ['throw', 'memory'])
     const { life, ready, faulty, sound } = await starts();
     const broken = await opened(ready, faulty),
       other = await opened(ready, sound);
-    assert.equal((await casts(broken.voter, 'leather')).type, 'receipt');
+    const { entry } = await casts(broken.voter, 'leather');
     assert.equal((await casts(broken.voter, `défaut ${kind}`)).close, 4500);
     await broken.desk.next(isStopped);
     await (await client(ready, faulty, { role: 'voter' })).next(isStopped);
@@ -87,7 +87,7 @@ for (const kind of ['throw', 'memory'])
     const results = await get(ready, `/api/workshops/${faulty.code}/results`);
     assert.deepEqual([results.status, JSON.parse(results.text).error.reason], [503, 'workshop-stopped']);
     const log = await get(ready, `/api/workshops/${faulty.code}/log.jsonl`, faulty.keys.organiser);
-    assert.match(log.text, /leather/);
+    assert.equal(JSON.parse(log.text.split('\n')[entry - 1]).type, 'sealed');
     await stops(life);
 
     const again = await starts();
@@ -143,7 +143,7 @@ for (const kind of ['crash', 'abort', 'depth', 'endless'])
   });
 
 test('a log that has a fault in it harms its downloads and its next start, and nothing else', async (t) => {
-  const { starts, stops } = hall(t);
+  const { starts, stops } = hall(t, 'named'); // downloads do not read an open sealed round
   const { life, ready, faulty } = await starts();
   const { voter } = await opened(ready, faulty);
   assert.equal((await casts(voter, 'défaut later')).type, 'receipt');

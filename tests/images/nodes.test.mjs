@@ -6,10 +6,9 @@ import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { gunzipSync } from 'node:zlib';
 
-import { entriesOf } from '../kill/ledger.mjs';
 import { Databases, tool } from '../nodes/databases.mjs';
 import { deskAt, Node, startNodes, stopNodes } from '../nodes/nodes.mjs';
-import { checkCodesAt, recordedKeysIn } from '../nodes/recorded.mjs';
+import { assertServesLog, checkCodesAt, recordedKeysIn } from '../nodes/recorded.mjs';
 import { sampleAgenda } from '../support/agenda.mjs';
 import { call, create, outcome } from '../support/http.mjs';
 import { runAsync, scratchFolder } from '../support/program.mjs';
@@ -61,7 +60,7 @@ test('three nodes migrate the database of 0.2.0 at once, and each serves the ima
   await nodes[0].start();
   for (const node of nodes) {
     await assertServes(firstWorkshop(node.ready), ...images);
-    assert.equal(entriesOf((await node.read('log.jsonl')).text), String(recorded('jsonl.gz')));
+    await assertServesLog(node, String(recorded('jsonl.gz')));
     assert.deepEqual(await checkCodesAt(node), JSON.parse(recorded('json.gz')).checkCodes);
   }
 });

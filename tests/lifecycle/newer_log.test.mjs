@@ -15,8 +15,8 @@ const key = logKey('482913');
 const first = { type: 'workshop', code: '482913', agenda: agendaOf([poll('one')]) };
 const open = { type: 'open', by: 'facilitator', item: 'one', round: 1 };
 const logs = [
-  ['a format entry', 2, [first, { type: 'format', version: 11 }, open]],
-  ['a format in entry 1', 1, [{ ...first, format: 11, agenda: { sawt: 2 } }, open]],
+  ['a format entry', 2, [first, { type: 'format', version: 12 }, open]],
+  ['a format in entry 1', 1, [{ ...first, format: 12, agenda: { sawt: 2 } }, open]],
   ['an unknown entry type', 3, [first, open, { type: 'question', text: 'Why?' }]],
 ];
 
@@ -45,6 +45,6 @@ test('a new workshop and its copy declare the newest log version', async (t) => 
     original = await create(running.ready, agendaOf([poll('one')]));
   for (const { code, keys } of [original, await create(running.ready, { copy: original.code })]) {
     const [line] = (await running.get(`/api/workshops/${code}/log.jsonl`, keys.organiser)).split('\n');
-    assert.equal(JSON.parse(line).format, 10);
+    assert.equal(JSON.parse(line).format, 11);
   }
 });

@@ -13,7 +13,7 @@ const arabic = books.get('ar').refusals;
 
 async function start(t) {
   const items = [poll('secret', { secrecy: 'secret' }), poll('plain')];
-  const server = await Server.start(agendaOf(items, { languages: ['ar', 'en'] }));
+  const server = await Server.start(agendaOf(items, { languages: ['ar', 'en'], settings: { group_limit: 1 } }));
   t.after(() => server.stop());
   const facilitator = await connect(server, { role: 'facilitator', key: server.keys.facilitator, lang: 'ar' });
   t.after(facilitator.close);
@@ -30,17 +30,20 @@ function assertCause(reply, reason, cause) {
 }
 
 test('an Arabic console is told in Arabic why a command was refused', async (t) => {
-  const { send } = await start(t);
+  const { server, send } = await start(t);
   assertCause(await send('freeze'), 'bad-act', 'nothing-to-freeze');
   assertCause(await send('cards', { count: 1 }), 'bad-act', 'cards-off');
   assertCause(await send('add', { what: poll('next', { carries: 'deleted' }) }), 'bad-agenda', 'source-missing');
   await send('open', { item: 'secret' });
   assertCause(await send('reveal', { item: 'secret' }), 'bad-act', 'secret-until-closed');
   assertCause(await send('remove', { item: 'secret' }), 'bad-act', 'close-before-edit');
+  const voter = await connect(server);
+  t.after(voter.close);
+  await voter.cast('secret', { choice: 'a' });
   await send('close', { item: 'secret' });
   const reopened = await send('open', { item: 'secret' });
   assertCause(reopened, 'bad-act', 'reopen-secret');
-  assert.equal(reopened.text, `${arabic['bad-act']} (a secret vote cannot be reopened; start a new round)`);
+  assert.equal(reopened.text, `${arabic['bad-act']} (this secret vote cannot be reopened; start a new round)`);
 });
 
 test('a malformed command has no cause', async (t) => {

@@ -20,7 +20,7 @@ import { runAsync, scratchFolder } from '../support/program.mjs';
 import { until } from '../support/until.mjs';
 import { addLink, addWatchLink, addWorkspace, api, using, watched } from '../workspaces/programme.mjs';
 import { Databases, standbyNames, tool } from './databases.mjs';
-import { deskAt, startNodes, stopNodes, voterAt } from './nodes.mjs';
+import { deskAt, guest, startNodes, stopNodes, voterAt } from './nodes.mjs';
 
 describe('three nodes', () => {
   let databases, nodes;
@@ -98,7 +98,8 @@ describe('three nodes', () => {
 
   test('serve the plain form in turns', async (t) => {
     await workshop();
-    await (await deskAt(t, nodes[0])).act('open', 'one');
+    const desk = await deskAt(t, nodes[0]);
+    await desk.act('open', 'one');
     const visitor = new Visitor();
     let turn = 0;
     Object.defineProperty(visitor, 'port', { get: () => nodes[++turn % 3].ready.listen.split(':')[1] });
@@ -111,9 +112,10 @@ describe('three nodes', () => {
       codes.map((code) => codes.indexOf(code)),
       [0, 0, 2, 3, 3],
     );
+    await desk.act('close', 'one');
     assert.deepEqual(
-      (await entries(nodes[1])).flatMap(({ ballot }) => ballot?.choice ?? []),
-      [...'aba'],
+      (await entries(nodes[1])).filter(({ item }) => item).map(({ type, ballot }) => ballot?.choice ?? type),
+      ['open', 'sealed', 'sealed', 'sealed', 'close', 'a'],
     );
   });
 
@@ -245,11 +247,12 @@ describe('three nodes', () => {
   });
 
   test('leave out the latecomers of all of them', async (t) => {
-    await workshop();
-    const desk = await deskAt(t, nodes[0]);
+    await workshop({ secrecy: 'named' });
+    const desk = await deskAt(t, nodes[0]),
+      personAt = (node) => guest(t, node, { role: 'voter', group: 'makers', name: 'Sample person' });
     await desk.act('open', 'one');
-    const { entry } = await (await voterAt(t, nodes[1])).cast('one', { choice: 'a' });
-    for (const node of nodes) await (await voterAt(t, node)).cast('one', { choice: 'b' });
+    const { entry } = await (await personAt(nodes[1])).cast('one', { choice: 'a' });
+    for (const node of nodes) await (await personAt(node)).cast('one', { choice: 'b' });
     await desk.act('close', 'one');
     await desk.act('exclude', 'one', { since: entry + 1 });
     await until('the first alone is counted', async () => {

@@ -30,7 +30,7 @@ import { until } from '../support/until.mjs';
 import { addWorkspace, api, using } from '../workspaces/programme.mjs';
 import { Databases, freePort, tool } from './databases.mjs';
 import { deskAt, Node, publicUrl, startNodes, stopNodes, voterAt } from './nodes.mjs';
-import { checkCodesAt, recordedKeysIn } from './recorded.mjs';
+import { assertServesLog, checkCodesAt, recordedKeysIn } from './recorded.mjs';
 
 process.setMaxListeners(0); // each scratch folder has one
 
@@ -175,7 +175,7 @@ describe('an operator', () => {
       const node = await served(t, ['--log', address, '--one-copy'], recordedKeysIn(join(path, 'data')));
       node.ready.workshops = node.ready.workshops.filter(({ log_key }) => log_key === logKey);
       assert.deepEqual(node.workshop.keys, keys);
-      assert.equal(entriesOf((await node.read('log.jsonl')).text), entries);
+      await assertServesLog(node, entries);
       assert.deepEqual(await checkCodesAt(node), checkCodes);
       if (features) await assertFeatures(node.ready, features);
       if (tiedDay) await assertTiedDay(node.ready, tiedDay);

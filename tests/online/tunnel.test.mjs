@@ -121,7 +121,7 @@ test('30 phones vote in the room and 30 through a tunnel that is cut and returns
       { a: 0, b: 0, c: 30 },
     ],
   );
-  assert.equal((await logOf(laptop.workshop)).split('"type":"ballot"').length - 1, 90);
+  assert.equal((await logOf(laptop.workshop)).split('"type":"sealed"').length - 1, 90);
   assert.equal(host.output().includes(link.searchParams.get('long')), false, 'the proxy logs no link');
 });
 

@@ -17,7 +17,7 @@ async function workshop(t, plan) {
       .trim()
       .split('\n')
       .map((line) => JSON.parse(line))
-      .filter(({ type }) => type === 'ballot');
+      .filter(({ type }) => type === 'ballot' || type === 'opened');
   return { running, desk: await facilitator(t, running), ballots };
 }
 
@@ -57,11 +57,12 @@ test('each idea needs a category, and keeps it when the ballot is changed', asyn
   assert.match(refused.text, /Choose a category for each idea/);
   const receipt = await refused.send({ 'c:2': 'threats' });
   assert.match(receipt.text, /Skill Strengths Imports Threats/);
+  assert.equal((await receipt.follow('show=paper')).entered['c:1'], 'threats');
+  await desk.act('close', { item: 'swot' });
   assert.deepEqual(
     (await ballots()).map(({ ballot }) => ballot),
     [{ words: ['Skill', 'Imports'], categories: ['strengths', 'threats'] }],
   );
-  assert.equal((await receipt.follow('show=paper')).entered['c:1'], 'threats');
 });
 
 test('a question sent twice counts once, and a refused one is not lost', async (t) => {

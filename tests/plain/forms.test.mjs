@@ -28,7 +28,20 @@ async function hall(t, whole, ...open) {
       .split('\n')
       .map((line) => JSON.parse(line))
       .filter((entry) => has in entry);
-  return { running, desk, entries, last: async () => (await entries('ballot')).at(-1) };
+  /** The last ballot's entry, with its content. Only a close shows a sealed one's, so an open vote is closed and reopened. */
+  async function last() {
+    const all = await entries('item'),
+      cast = all.findLast(({ voter }) => voter),
+      { item } = cast;
+    if (cast.type === 'ballot') return cast;
+    const is_open = all.findLast((one) => one.item === item && /^(open|close)$/.test(one.type)).type === 'open';
+    if (is_open) await desk.act('close', { item });
+    const { n, ballot } = (await entries('code')).findLast((one) => one.item === item);
+    assert.equal(n, 1, 'the vote has one voter');
+    if (is_open) await desk.act('open', { item });
+    return { ...cast, ballot };
+  }
+  return { running, desk, entries, last };
 }
 
 /** What a hand enters for a ballot. */
@@ -46,9 +59,10 @@ function fieldsFor({ choice, approve = [], points = {}, ranking = [], scores = {
 }
 
 test('the ballot of every method goes through its paper into the log, and comes back onto it', async (t) => {
-  const { running, desk, last } = await hall(t, kindsAgenda({ shuffle: true }));
+  const { running, desk, entries, last } = await hall(t, kindsAgenda({ shuffle: true }));
   for (const { method, params, ballot } of structuredClone(kinds)) {
-    const waiting = await join(running);
+    const waiting = await join(running),
+      ballotsCast = async () => (await entries('voter')).filter(({ item }) => item === method).length;
     await desk.act('open', { item: method });
     const paper = await refreshed(waiting);
     assert.match(paper.html, /class="rule">\w/, method);
@@ -71,11 +85,11 @@ test('the ballot of every method goes through its paper into the log, and comes 
     assert.match(receipt.html, /Your vote is recorded.*<li.*&lt;img.*<\/li>/, method);
     await (await receipt.follow('show=paper')).send();
     const second = await last();
-    assert.deepEqual([second.entry, second.voter, second.ballot], [first.entry + 1, first.voter, ballot]);
+    assert.deepEqual([await ballotsCast(), second.voter, second.ballot], [2, first.voter, ballot]);
     const asked = await paper.send({ ...fields, do: 'abstain' });
-    assert.deepEqual([asked.view, (await last()).entry], ['discard', second.entry], method);
+    assert.deepEqual([asked.view, await ballotsCast()], ['discard', 2], method);
     await (await asked.send({ do: 'back' })).send();
-    assert.deepEqual([(await last()).entry, (await last()).ballot], [second.entry + 1, ballot], method);
+    assert.deepEqual([await ballotsCast(), (await last()).ballot], [3, ballot], method);
     assert.match((await asked.send({ do: 'discard' })).text, /You abstained/);
     assert.deepEqual((await last()).ballot, {});
     await desk.act('close', { item: method });
@@ -121,7 +135,7 @@ test('a reason needs its option and side', async (t) => {
   assert.match(again.text, /Choose the option and the side/);
   assert.match((await again.send({ 'c:0': 'against:lab' })).text, /Reasons submitted/);
   await desk.act('close', { item: 'why' });
-  assert.deepEqual((await until('the reason is decrypted', last)).ballot, {
+  assert.deepEqual((await last()).ballot, {
     words: [hostile],
     categories: ['against:lab'],
   });
@@ -178,7 +192,7 @@ test('a refusal says why and keeps what was entered', async (t) => {
   assert.equal((await (await dots.follow('item=priority')).forge({ 'o:lab:-7': 1 })).status, 422);
   assert.equal((await dots.forge({ 'o:lab': 'x'.repeat(200_000) })).status, 413);
   assert.equal((await dots.forge({ ...Array(3000).fill('') })).status, 413);
-  assert.deepEqual(await entries('ballot'), []);
+  assert.deepEqual(await entries('voter'), []);
   await words.forge({}, '&&=&%&w:0=a%00%ff%zz%4&');
   assert.deepEqual((await last()).ballot, { words: ['a \uFFFD%zz%4'] });
 
@@ -194,10 +208,7 @@ test('a refusal says why and keeps what was entered', async (t) => {
   assert.match((await unsaved.follow('item=borda')).text, /cannot save votes right now/);
   limit('unlimited');
   await until('the same paper is taken', async () => (await unsaved.send()).view === 'receipt');
-  assert.deepEqual(
-    (await entries('ballot')).slice(1).map(({ ballot }) => ballot),
-    [{ points: { lab: 2 } }],
-  );
+  assert.deepEqual([(await entries('voter')).length, (await last()).ballot], [2, { points: { lab: 2 } }]);
 });
 
 for (const secrecy of ['pseudonymous', 'secret', 'named'])

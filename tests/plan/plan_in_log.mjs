@@ -5,6 +5,7 @@ import { replay } from '../../web/recount/replay.js';
 import { describeVotes } from '../../web/recount/results.js';
 import { recount as proof } from '../browser/room/recount.mjs';
 
+/** By voter, or by their place in the list of a sealed round. */
 const ballotsThatCount = (/** @type {any[]} */ entries, /** @type {string} */ item) => {
   const last = new Map();
   let isOpen = false;
@@ -12,6 +13,7 @@ const ballotsThatCount = (/** @type {any[]} */ entries, /** @type {string} */ it
     if (entry.type === 'open') isOpen = true;
     if (entry.type === 'close') isOpen = false;
     if (entry.type === 'ballot' && isOpen) last.set(entry.voter, entry.ballot);
+    if (entry.type === 'opened') last.set(entry.n, entry.ballot);
   }
   return last;
 };

@@ -118,12 +118,18 @@ test('rounds, annulments and tie-breaks are each told with the result before the
 });
 
 test('excluding late joiners is told, and so is counting them again', async (t) => {
-  const day = await StrategyDay.open(t, { languages: ['en'], items: [vote] }, Array(12).fill(null));
+  const day = await StrategyDay.open(
+    t,
+    { languages: ['en'], items: [{ ...vote, secrecy: 'named' }] },
+    Array(12).fill(null),
+  );
+  day.hall.forEach((voter, at) => voter.setName(`Person ${at}`));
   await day.holds('v', choices('b'.repeat(12)));
   const log = String(await day.file('log.jsonl'))
       .trim()
       .split('\n'),
-    since = log.flatMap((line, at) => (JSON.parse(line).type === 'join' ? at + 1 : [])).at(-6);
+    joins = log.map((line) => JSON.parse(line)).filter(({ type }) => type === 'join'),
+    since = [...Map.groupBy(joins, ({ participant }) => participant).values()].at(-6)[0].entry;
   await day.desk.act('exclude', { item: 'v', since });
   assert.match(await lastEvent(day), /excluded the ballots of 6 people who joined late\. .* adopted “B”/u);
   await day.desk.act('exclude', { item: 'v' });

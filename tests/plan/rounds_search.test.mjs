@@ -87,11 +87,7 @@ async function visit(ready, scenario, from, move_name, known) {
       ];
     const is_new = !known.has(key);
     known.add(key);
-    // While a secret round is open, downloads show the workshop as it was before that round.
-    const has_current_documents = !itemsInOrder(state).some(
-      ({ secrecy, status }) => secrecy === 'secret' && status === 'open',
-    );
-    if (is_new && has_current_documents) for await (const rule of documentRules(session, state)) broken.push(rule);
+    if (is_new) for await (const rule of documentRules(session, state)) broken.push(rule);
     return { ...node, broken, moves: is_new ? [...movesOf(consoleOf({ state }), scenario).keys()] : [] };
   } finally {
     session.close();

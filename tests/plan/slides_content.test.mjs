@@ -16,11 +16,11 @@ const slidesOf = async (day) =>
 
 const answers = (more) => poll('v', { method: 'words', as: 'cards', options: undefined, ...more });
 
-test('an open vote is provisional, also beside an earlier round, and votes without a result are named', async (t) => {
+test('an open named vote is provisional, also beside an earlier round, and votes without a result are named', async (t) => {
   const day = await openWorkshop(
     t,
-    ['open', 'twice', 'annulled', 'empty', 'unopened'].map((id) => poll(id)),
-    [{}],
+    ['open', 'twice', 'annulled', 'empty', 'unopened'].map((id) => poll(id, { secrecy: 'named' })),
+    [{ name: 'Sample person' }],
   );
   for (const item of ['open', 'twice', 'annulled']) await day.vote(item, [{ choice: 'b' }]);
   await day.act('void', { item: 'annulled', text: 'Sample reason' });
@@ -35,6 +35,17 @@ test('an open vote is provisional, also beside an earlier round, and votes witho
   assert.match(first, /^twice\nAdopted: B/);
   assert.match(second, /^twice\nStill open[^]*Round 2 of 2[^]*A = 1/);
   assert.equal(omitted, 'Not shown in these slides\nannulled (annulled)\nempty · Still open: results are not final');
+});
+
+test('an open anonymous vote has no result yet, and its earlier round keeps its own', async (t) => {
+  const day = await openWorkshop(t, [poll('v')], [{}]);
+  await day.vote('v', [{ choice: 'b' }]);
+  for (const command of ['close', 'round']) await day.act(command, { item: 'v' });
+  await day.vote('v', [{ choice: 'a' }], 2);
+  const [first, ...others] = await slidesOf(day);
+  assert.match(first, /^v\nAdopted: B/);
+  assert.doesNotMatch(others.join(), /A = 1/);
+  assert.match(others.join(), /Still open/);
 });
 
 for (const [title, items] of [
@@ -61,6 +72,7 @@ for (const [title, items] of [
 test('thirteen answers are spread evenly over two slides', async (t) => {
   const day = await openWorkshop(t, [answers()], [{}]);
   await day.vote('v', [{ words: [...'abcdefghijklm'].map((letter) => `Sample ${letter}`) }]);
+  await day.act('close', { item: 'v' });
   assert.deepEqual(
     (await slidesOf(day)).map((text) => text.match(/^Sample/gm).length),
     [7, 6],
@@ -71,6 +83,7 @@ test('ideas keep their categories', async (t) => {
   const categories = ['Start', 'Stop'].map((name) => ({ id: name.toLowerCase(), name })),
     day = await openWorkshop(t, [answers({ params: { categories } })], [{}]);
   await day.vote('v', [{ words: ['Long meetings', 'Site visits'], categories: ['stop', 'start'] }]);
+  await day.act('close', { item: 'v' });
   assert.match((await slidesOf(day))[0], /^Start: Site visits \(1\)\nStop: Long meetings \(1\)$/m);
 });
 

@@ -98,7 +98,7 @@ test('a refused replacement changes nothing, and a replaced vote cannot count ag
   await assertVerified(day);
 });
 
-test('a secret test round is decrypted, annulled and followed by a waiting round, also after a kill', async (t) => {
+test('a secret test round is annulled unread and followed by a waiting round, also after a kill', async (t) => {
   const day = await openWorkshop(t, [priorities('old', OLD, { secrecy: 'secret' })], people(5)),
     repeat = { item: 'old', round: 1, then: 'repeat', text: 'A test' };
   await day.vote('old', approving(5, 'water'));
@@ -111,8 +111,9 @@ test('a secret test round is decrypted, annulled and followed by a waiting round
   close();
   assert.deepEqual(
     [current, ...rounds.map((round) => [round.status, round.void, round.opened])],
-    [2, ['closed', 'A test', true], ['waiting', undefined, undefined]],
+    [2, ['closed', 'A test', undefined], ['waiting', undefined, undefined]],
   );
+  assert.doesNotMatch(await day.server.log('jsonl'), /"type":"opened"/);
   await assertVerified(day);
 });
 

@@ -8,32 +8,51 @@ import { test } from 'node:test';
 import { poll } from '../support/agenda.mjs';
 import { call } from '../support/http.mjs';
 import { runCommand } from '../support/program.mjs';
-import { until } from '../support/until.mjs';
 import { openWorkshop, sum, tableOf } from './vote_log.mjs';
 import { unzipped } from './word_file.mjs';
 
 const choosing = (letters) => [...letters].map((choice) => (choice === '-' ? {} : { choice }));
 const people = (count) => Array(count).fill({});
 
-test('hands and abstentions have rows, and an open vote says that it is not final', async (t) => {
+/** Opens a vote, casts a ballot for each letter, and closes it. */
+async function hold(day, item, letters) {
+  await day.vote(item, choosing(letters));
+  await day.act('close', { item });
+}
+
+test('hands and abstentions have rows, but an open anonymous vote has none and says that it is not final', async (t) => {
   const day = await openWorkshop(t, [poll('v'), poll('unopened')], people(4));
   assert.deepEqual((await day.sheets())[0].data, [['Vote log: Sample'], ['Counted ballots: 0']]);
   await day.vote('v', choosing('ba-a'));
   for (const count of [9, 4]) await day.act('hands', { item: 'v', option: 'b', count });
+  const open = tableOf((await day.sheets())[0]);
+  assert.deepEqual(open.rows, []);
+  assert.match(open.lead, /Still open/);
+  await day.act('close', { item: 'v' });
   const [sheet, ...others] = await day.sheets(),
     csv = await day.csv();
   assert.deepEqual(others, []);
-  assert.deepEqual(sheet.data.slice(2, 9).map(String), [
-    'Ballot,A,B',
-    '1,1,0',
-    '2,1,0',
-    '3,0,1',
-    'Abstention,,',
-    '4 raised hands,0,4',
-    'Total,2,5',
-  ]);
+  assert.deepEqual(
+    sheet.data.slice(2, 9).map((cells) => String(cells).replace(/\w{4}-\w{4}/, 'CODE')),
+    [
+      'Ballot,Receipt code,A,B',
+      '1,CODE,1,0',
+      '2,CODE,1,0',
+      '3,CODE,0,1',
+      'Abstention,CODE,,',
+      '4 raised hands,,0,4',
+      'Total,,2,5',
+    ],
+  );
   assert.equal(sum(csv.filter(({ option }) => option === 'B').map(({ counted }) => counted)), 5);
-  for (const text of [tableOf(sheet).lead, csv[0].note]) assert.match(text, /Still open/);
+});
+
+test('an open named vote has its rows, and says that it is not final', async (t) => {
+  const day = await openWorkshop(t, [poll('v', { secrecy: 'named' })], [{ name: 'Sample' }]);
+  await day.vote('v', choosing('a'));
+  const { total, lead } = tableOf((await day.sheets())[0]);
+  assert.equal(total.A, 1);
+  for (const text of [lead, (await day.csv())[0].note]) assert.match(text, /Still open/);
 });
 
 test('a group’s share is divided among its counted ballots, with a decimal comma in French', async (t) => {
@@ -41,7 +60,7 @@ test('a group’s share is divided among its counted ballots, with a decimal com
     hellos = [...'xxxxxyyyyy'].map((group) => ({ group })),
     groups = ['x', 'y'].map((id) => ({ id, name: id })),
     day = await openWorkshop(t, [poll('v', { params })], hellos, { groups });
-  await day.vote('v', choosing('aaab-bbbbb'));
+  await hold(day, 'v', 'aaab-bbbbb');
   const { rows, total } = tableOf((await day.sheets())[0]);
   assert.deepEqual(
     rows.map((row) => row.Weight),
@@ -62,22 +81,19 @@ test('a named vote has names, and a secret one has receipt codes once enough bal
       items,
       [...'54321'].map((digit) => ({ name: `Sample ${digit}` })),
     );
-  for (const item of ['named', 'few']) {
-    await day.vote(item, choosing('ab'));
-    await day.act('close', { item });
-  }
+  for (const item of ['named', 'few']) await hold(day, item, 'ab');
   await day.vote('secret', choosing('aabab'));
   const [named, few, open] = (await day.sheets()).map(tableOf);
   assert.deepEqual(
     named.rows.map((row) => `${row.Name}: ${row.A}`),
     ['Sample 4: 0', 'Sample 5: 1'],
   );
-  assert.deepEqual([few.rows, few.total, open], [[], undefined, undefined]);
+  assert.deepEqual([few.rows, few.total, open.rows, open.total], [[], undefined, [], undefined]);
   assert.match(few.notes, /hidden to protect anonymity/);
-  for (const text of [named.notes, (await day.csv()).at(-1).note]) assert.match(text, /This export stops at entry/);
+  assert.match(open.lead, /Still open/);
 
   await day.act('close', { item: 'secret' });
-  const { rows, total } = tableOf(await until('the ballots are decrypted', async () => (await day.sheets())[2])),
+  const { rows, total } = tableOf((await day.sheets())[2]),
     logged = (await day.server.read('log.jsonl')).split('\n');
   assert.deepEqual([rows.length, total.A], [5, 3]);
   for (const row of rows)
@@ -99,13 +115,13 @@ test('an Arabic file runs from right to left, and texts stay text', async (t) =>
       people(1),
       { languages: ['ar'] },
     );
-  for (const item of ['v', 'w']) await day.vote(item, choosing('a'));
+  for (const item of ['v', 'w']) await hold(day, item, 'a');
   const sheets = await day.sheets(),
     xml = String(unzipped(await day.file('votes.xlsx')).get('xl/worksheets/sheet1.xml'));
   assert.notEqual(sheets[0].sheet, sheets[1].sheet);
   assert.match(sheets[0].sheet, /^[^[\]:*?/\\']{1,31}$/);
   assert.deepEqual(
-    [sheets[0].data[0][0], ...sheets[0].data[2].slice(1)],
+    [sheets[0].data[0][0], ...sheets[0].data[2].slice(2)],
     [`${title} (1)`, ...options.map(({ text }) => text)],
   );
   assert.match(xml, /rightToLeft="1"/);
@@ -116,7 +132,7 @@ test('an Arabic file runs from right to left, and texts stay text', async (t) =>
 test('the API, the archive and sawt export give the same files', async (t) => {
   const day = await openWorkshop(t, [poll('v')], people(2)),
     { code, folder } = day.server;
-  await day.vote('v', choosing('ab'));
+  await hold(day, 'v', 'ab');
   for (const ending of ['xlsx', 'csv']) {
     const path = join(folder, `out.${ending}`),
       response = await call(day.server, `votes.${ending}`);
@@ -135,9 +151,9 @@ test('sums by question and option keep votes and options with the same text apar
     options = Object.entries(texts).map(([id, text]) => ({ id, text })),
     items = [poll('before', { title: 'First?' }), poll('after', { title: 'First?' }), poll('other', { options })],
     day = await openWorkshop(t, items, people(4));
-  await day.vote('before', choosing('aaab'));
-  await day.vote('after', choosing('abbb'));
-  await day.vote('other', choosing('aabc'));
+  await hold(day, 'before', 'aaab');
+  await hold(day, 'after', 'abbb');
+  await hold(day, 'other', 'aabc');
   const sums = {};
   for (const { question, option, counted } of await day.csv())
     sums[`${question}: ${option}`] = (sums[`${question}: ${option}`] ?? 0) + Number(counted);

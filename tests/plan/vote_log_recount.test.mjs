@@ -65,17 +65,17 @@ function ballotFrom({ form }, lines) {
   return form === 'dots' || form === 'points' ? { points: values } : { scores: values };
 }
 
-/** An annulled round, and then one with changed ballots, an abstention, late joiners and an annulled option. */
-async function hold(day, vote, since) {
+/** An annulled round, and then one with changed ballots, an abstention, an annulled option and, if it is named, late joiners. */
+async function hold(day, vote, is_named) {
   const item = vote.method,
     ballots = (length) => Array.from({ length }, () => randomBallot(vote));
   await day.vote(item, ballots(EARLY));
   await day.act('void', { item, round: 1, text: 'Sample mistake' });
   await day.act('round', { item });
-  await day.vote(item, ballots(EARLY + LATE), 2);
+  await day.vote(item, ballots(is_named ? EARLY + LATE : EARLY), 2);
   await Promise.all([{}, ...ballots(3)].map((ballot, voter) => day.cast(voter, item, ballot, 2)));
   await day.act('close', { item });
-  await day.act('exclude', { item, since });
+  if (is_named) await day.act('exclude', { item, since: EARLY + 2 }); // entry 1 creates the workshop
   if (vote.ids.length > 1) await day.act('void', { item, round: 2, option: vote.ids[0], text: 'Sample withdrawal' });
   await day.act('reveal', { item });
 }
@@ -96,7 +96,7 @@ function checkRecount(vote, ballots, result) {
   for (const member of ['scores', 'winners', 'ranking']) assert.deepEqual(recounted[member], result[member], member);
 }
 
-function checkSheet(vote, ballots, { rows, total, lead, notes }, { result, check }) {
+function checkSheet(vote, ballots, { rows, total, lead, notes }, { result, check, is_named }) {
   assert.deepEqual(
     rows.map((row) => row.Ballot),
     [...ballots.map((_, at) => at + 1), 'Abstention'],
@@ -107,7 +107,8 @@ function checkSheet(vote, ballots, { rows, total, lead, notes }, { result, check
       total ? counted : value,
     );
   assert.match(lead, /Counted ballots: 13 · Abstentions \(blank\): 1 · Replaced ballots: 4/);
-  assert.match(notes, new RegExp(`Check code: ${check}[^]*excluded the ballots of ${LATE} people`));
+  assert.match(notes, new RegExp(`Check code: ${check}`));
+  assert.equal(notes.includes(`excluded the ballots of ${LATE} people`), is_named);
   assert.equal(lead.includes('does not simply add up'), !SUMS.includes(vote.method));
   if (!SUMS.includes(vote.method))
     assert.match(notes, vote.form === 'number' ? /Median/ : new RegExp(`${vote.ids[1]}: `));
@@ -118,20 +119,25 @@ function checkSheet(vote, ballots, { rows, total, lead, notes }, { result, check
   }
 }
 
-for (const is_weighted of [false, true])
+for (const { is_weighted, is_named } of [
+  { is_weighted: false, is_named: false },
+  { is_weighted: true, is_named: false },
+  { is_weighted: true, is_named: true },
+])
   test(
-    `with SAWT_SEED=${seed}, ${is_weighted ? 'weighted' : 'equal'} votes recount to their results`,
-    { long: !is_weighted },
+    `with SAWT_SEED=${seed}, ${is_weighted ? 'weighted' : 'equal'} ${is_named ? 'named' : 'anonymous'} votes recount to their results`,
+    { long: !is_weighted || is_named },
     async (t) => {
       assert.ok(VOTES.length >= 25);
       const groups = Object.keys(WEIGHTS),
         items = VOTES.map(({ method, params, ids }) => ({
           ...{ id: method, kind: 'vote', title: method, method, options: ids.map((id) => ({ id, text: id })) },
+          ...(is_named && { secrecy: 'named' }),
           params: is_weighted && method !== 'number' ? { ...params, group_weights: WEIGHTS } : params,
         })),
-        hellos = Array.from({ length: EARLY + LATE }, (_, at) => ({ group: groups[at % 2] })),
+        hellos = Array.from({ length: EARLY + LATE }, (_, at) => ({ group: groups[at % 2], name: `Person ${at}` })),
         day = await openWorkshop(t, items, hellos, { groups: groups.map((id) => ({ id, name: id })) });
-      for (const vote of VOTES) await hold(day, vote, EARLY + 2); // entry 1 creates the workshop
+      for (const vote of VOTES) await hold(day, vote, is_named);
       const [csv, sheets] = [await day.csv(), await day.sheets()],
         { tallies } = JSON.parse(await day.file('comparison.json')),
         { items: published } = JSON.parse(await day.file('results'));
@@ -144,7 +150,11 @@ for (const is_weighted of [false, true])
               official.filter(({ ballot }) => ballot === number),
             );
           checkRecount(vote, ballots, result);
-          checkSheet(vote, ballots, tableOf(sheets[2 * at + 1]), { result, check: published[at].rounds[1].check });
+          checkSheet(vote, ballots, tableOf(sheets[2 * at + 1]), {
+            result,
+            check: published[at].rounds[1].check,
+            is_named,
+          });
           assert.equal(tableOf(sheets[2 * at]).title, `${vote.method} · Round 1 of 2 (annulled)`);
           for (const id of SUMS.includes(vote.method) ? vote.ids : []) {
             const unfiltered = lines.filter((line) => line['option id'] === id).map(({ counted }) => counted);

@@ -279,7 +279,7 @@ function documentHolds(files, plan, lang) {
       const group = groups[heads.findIndex((head) => head.table === table && head.cell === cell)].id,
         option = priorities.options.find((one) => label.text.endsWith(pick(one.text))).id,
         points = plan.entries
-          .filter((one) => one.type === 'ballot' && one.item === 'priorities' && one.group === group)
+          .filter((one) => one.type === 'opened' && one.item === 'priorities' && one.group === group)
           .map(({ ballot }) => ballot.points);
       const share = (100 * sum(points.map((one) => one[option] ?? 0))) / sum(points.flatMap(Object.values));
       assert.ok(

@@ -116,7 +116,10 @@ export function* historyFaults(meeting, { screens, documents }, lang) {
       [open, closed] = screens.filter((one) => one.step === step).map(({ pages }) => pages),
       enough_ballots = Math.max(meeting.day.members.length / 2, meeting.day.steps[step].quorum ?? 0);
 
-    const has_other_result = annulments.some(({ is_contrary, ballots }) => is_contrary && ballots >= enough_ballots),
+    // A secret round that is annulled while open is never counted.
+    const has_other_result = annulments.some(
+        ({ is_contrary, is_unread, ballots }) => is_contrary && !is_unread && ballots >= enough_ballots,
+      ),
       has_earlier_motion = !!vote.in_favour && annulments.some(({ item }) => item !== vote.id);
     yield* noticeFaults('other-result', has_other_result, vote, documents, lang);
     yield* noticeFaults('earlier-motion', has_earlier_motion, vote, documents, lang);

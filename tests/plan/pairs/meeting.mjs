@@ -15,7 +15,7 @@ export const TESTER = 'tester';
 export class Meeting {
   /** By the voter's position in the day's members, or TESTER. @type {Map<number | string, Page>} */
   phones = new Map();
-  /** @type {{step: number, item: string, round: number, title: object, reason: any, ballots: number, is_contrary: boolean}[]} */
+  /** @type {{step: number, item: string, round: number, title: object, reason: any, ballots: number, is_contrary: boolean, is_unread: boolean}[]} */
   annulments = [];
   /** For each step that has been held, the round that counts. @type {{item: string, round: number}[]} */
   counted = [];

@@ -46,7 +46,7 @@ const reasonFor = (meeting, step, key, typed) =>
   needsTypedReason(meeting.vote(step)) ? typed : stockReason(meeting.desk, key);
 
 async function annul(meeting, step, { voters, kind, reason }, commands) {
-  const { id, round, title } = meeting.vote(step);
+  const { id, round, title, secrecy, status } = meeting.vote(step);
   await meeting.act(...commands);
   meeting.annulments.push({
     step,
@@ -56,6 +56,7 @@ async function annul(meeting, step, { voters, kind, reason }, commands) {
     reason,
     ballots: voters.length,
     is_contrary: kind === 'contrary',
+    is_unread: secrecy === 'secret' && status === 'open',
   });
 }
 
