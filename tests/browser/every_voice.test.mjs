@@ -62,10 +62,12 @@ test('phones, a tablet and corrected hands are one tally, with one split, in eve
   assert.deepEqual({ split: tally.channels, scores: tally.result.scores }, wanted);
 
   const rows = (await tableOf(running)).filter(({ item, state }) => item === 'one' && state === 'counted');
-  assert.deepEqual(tallied(rows, 'channel'), wanted, 'in the table');
+  // A listed ballot has no channel, because that could identify the tablet's few voters.
+  const listed = { ...wanted, split: { phone: 0, hands: 15, tablet: 0 } };
+  assert.deepEqual(tallied(rows, 'channel'), listed, 'in the table');
   const sheets = await sheetsOf(running);
   const ballots = named(sheets.get('Ballots')).filter(({ Status }) => Status === 'counted');
-  assert.deepEqual(tallied(ballots, 'Channel'), wanted, 'in the sheets');
+  assert.deepEqual(tallied(ballots, 'Channel'), listed, 'in the sheets');
   assert.equal(named(sheets.get('Decisions'))[0].Ballots, 22);
   const [arabic] = (await sheetsOf(running, 'ar')).get('أوراق الاقتراع');
   assert.ok(!arabic.some((name) => /[a-z]/i.test(name)), `the columns are named in Arabic: ${arabic.join()}`);

@@ -11,8 +11,12 @@ const BUSY_TIMEOUT_MS = 30_000;
 
 /** @param {Server} running @returns {Record<string, string>} in base 64, by `ITEM/ROUND` */
 function roundKeysOf({ folder, code }) {
-  using database = new DatabaseSync(join(folder, 'data/sawt.db'), { readOnly: true, timeout: BUSY_TIMEOUT_MS });
-  return JSON.parse(database.prepare('select secrets from workshop where code = ?').get(code).secrets).rounds ?? {};
+  const database = new DatabaseSync(join(folder, 'data/sawt.db'), { readOnly: true, timeout: BUSY_TIMEOUT_MS });
+  try {
+    return JSON.parse(database.prepare('select secrets from workshop where code = ?').get(code).secrets).rounds ?? {};
+  } finally {
+    database.close();
+  }
 }
 
 /** HChaCha20, which Node.js lacks: the first and last rows of a ChaCha20 block, less its input. @param {Buffer} key @param {Buffer} nonce */
