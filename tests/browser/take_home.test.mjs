@@ -84,10 +84,14 @@ async function checkNumbers({ plan, running }) {
     const facts = Object.fromEntries(decisionHead.map((name, column) => [name, decisions[i][column]]));
     assert.equal(facts.Ballots, ballots, `${id}: ballots in the sheet of decisions`);
     assert.equal(facts.Eligible, joined);
-    assert.equal(facts['Abstentions (blank)'], result.turnout.empty);
-    assert.equal(facts['Counted ballots'], result.turnout.counted);
+    // The ballots of the open vote are still sealed, so the exports have only its turnout.
+    const listed = check ? ballots : 0;
+    if (check) {
+      assert.equal(facts['Abstentions (blank)'], result.turnout.empty);
+      assert.equal(facts['Counted ballots'], result.turnout.counted);
+    } else assert.ok(!facts['Abstentions (blank)'] && !facts['Counted ballots']);
     assert.equal(facts['Check code'] ?? undefined, check);
-    assert.deepEqual([log.check(id), log.ballots(id)], [check, ballots], `${id} in the log`);
+    assert.deepEqual([log.check(id), log.ballots(id)], [check, listed], `${id} in the log`);
 
     const sheet = html.slice(
       html.indexOf(`data-item="${id}"`),
@@ -102,8 +106,7 @@ async function checkNumbers({ plan, running }) {
     const turnout = sheets.get('Turnout by group').filter((row) => row[0] === i + 1);
     assert.deepEqual(
       turnout.slice(0, -1).map((row) => [row[4], row[5]]),
-      // While the vote is open, the projector has no groups, and a group has no total. Everyone votes in each vote.
-      (cuts ?? results.items[0].rounds[0].groups).map((cut) => [cut.ballots, check ? cut.voters : null]),
+      (cuts ?? []).map((cut) => [cut.ballots, cut.voters]),
       `${id}: turnout by group`,
     );
     assert.equal(turnout.at(-1)[4], ballots);
@@ -111,7 +114,7 @@ async function checkNumbers({ plan, running }) {
     const inCsv = rows.filter((row) => cell(row, 'event') === 'ballot' && cell(row, 'item') === id);
     assert.equal(
       inCsv.filter((row) => ['counted', 'abstained'].includes(cell(row, 'state'))).length,
-      ballots,
+      listed,
       `${id}: rows of the table`,
     );
     if (!shares.includes(id)) continue;
@@ -139,7 +142,7 @@ async function checkNumbers({ plan, running }) {
   const csvBallots = rows.filter((row) => cell(row, 'event') === 'ballot');
   assert.deepEqual(
     csvBallots.map((row) => Number(cell(row, 'entry'))),
-    log.entries.filter(({ type }) => type === 'ballot').map(({ entry }) => entry),
+    log.entries.filter(({ type }) => type === 'ballot' || type === 'opened').map(({ entry }) => entry),
   );
   assert.deepEqual(
     ballotRows.map((row) => [row[0], row[ballotHead.indexOf('Status')], row[ballotHead.indexOf('Group')]]),

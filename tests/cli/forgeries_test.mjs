@@ -10,6 +10,8 @@ import { after, before, test } from 'node:test';
 
 import { readDropped } from '../../web/check/dropped_file.js';
 import { examine } from '../../web/check/examine.js';
+import { compareRounds } from '../../web/recount/compare.js';
+import { replay } from '../../web/recount/replay.js';
 import { createTree, leafHash, shortCode } from '../../web/shared/merkle.js';
 import '../../web/test/unit/file_reader.js';
 import { entries, logKey, seal } from '../../web/test/unit/sealed_log.js';
@@ -271,6 +273,91 @@ for (const [name, forgery, is, entry, { knows = yours, proven = 0 } = {}] of row
     if (is !== 'altered') assert.equal(told.proven, proven);
     assert.deepEqual(await onPage(forgery, knows), told);
   });
+}
+
+// An anonymous Delphi vote of log version 11. Its first round is closed twice, and the groups b and c are merged.
+const groups = ['a', 'a', 'a', 'b', 'b', 'c'];
+const sealedRound = (number, id) => [
+  { ...act('open', 'one'), id: `open-${id}-01`, round: number, sealed: true },
+  ...groups.map((group, i) => ({
+    ...{ type: 'sealed', item: 'one', round: number, voter: `v${i}`, once: `once-${id}-${i}` },
+    ...{ channel: 'phone', group, sealed: 'AAAA' },
+  })),
+  { ...act('close', 'one'), id: `close-${id}-01`, round: number },
+];
+const listed = (number, close) =>
+  groups.map((group, i) => ({
+    ...{ type: 'opened', item: 'one', round: number, n: i + 1, code: `7K2M-100${i}`, close },
+    ...{ group: group === 'a' ? 'a' : 'others', ballot: { scores: { a: i + number } } },
+    ...(number > 1 && { before: 6 - i }),
+  }));
+const sealedEvents = [
+  {
+    ...events[0],
+    format: 11,
+    agenda: {
+      ...events[0].agenda,
+      groups: [...new Set(groups)].map((id) => ({ id, name: id })),
+      settings: { group_limit: 3 },
+      items: [{ ...vote('one'), method: 'delphi', params: { min: 1, max: 9 } }],
+    },
+  },
+  ...sealedRound(1, 'first'),
+  ...listed(1, 9), // from 10
+  ...sealedRound(1, 'again'),
+  ...listed(1, 23), // from 24
+  { type: 'round', by: 'facilitator', id: 'round-one-01', item: 'one' },
+  ...sealedRound(2, 'second'),
+  ...listed(2, 38), // from 39
+];
+const sealedLog = entries(sealedEvents);
+
+/** Its name, the entry and its new fields, and the first entry that is refused if the server's own key signs it. */
+const forgedFields = [
+  ['a sealed ballot of another group', 17, { group: 'b' }, 24],
+  ['a sealed ballot of an unknown group', 22, { group: 'x' }, 22],
+  ['a listed ballot of another group', 27, { group: 'a' }, 27],
+  ['a listed ballot of a merged group', 29, { group: 'c' }, 29],
+  ['a listed ballot without its group', 24, { group: undefined }, 24],
+  ['a listed ballot of the earlier close', 24, { close: 9 }, 24],
+  ['a listed ballot without its close', 24, { close: undefined }, 24],
+  ['a link to a ballot that does not exist', 39, { before: 7 }, undefined],
+  ['two links to one ballot', 39, { before: 5 }, undefined],
+];
+
+/** Both verifiers must accept the signature, refuse the same entries and count the same. @returns {Promise<number[]>} the refused entries */
+async function refusedByBoth(lines) {
+  const content = signed(lines),
+    printed = JSON.parse(spawnSync(program, ['verify', '-', '--json', '--key', key.text], { input: content }).stdout),
+    book = replay(content);
+  assert.equal(printed.verdict, 'sound');
+  assert.deepEqual(await onPage(content, yours), foundByCommand(printed));
+  assert.deepEqual(
+    compareRounds(book, printed.results).flatMap(({ differences }) => differences),
+    [],
+  );
+  const refused = book.refusals.map(({ entry }) => entry);
+  assert.equal(
+    refused.length,
+    Object.values(printed.counts.refused).reduce((sum, { count }) => sum + count, 0),
+  );
+  return refused;
+}
+
+test('the true log of a reopened anonymous vote has no refusal', async () =>
+  assert.deepEqual(await refusedByBoth(sealedLog), []));
+
+for (const [name, entry, fields, refused] of forgedFields) {
+  const lines = entries(
+    sealedEvents.map((event, i) => (i === entry - 1 ? JSON.parse(JSON.stringify({ ...event, ...fields })) : event)),
+  );
+  test(`${name}: altered, entry ${entry}`, async () => {
+    const forgery = text([...lines, ...seal(sealedLog, key)]),
+      told = verified(forgery, yours);
+    assert.deepEqual([told.verdict, told.entry], ['altered', entry]);
+    assert.deepEqual(await onPage(forgery, yours), told);
+  });
+  test(`${name}, signed`, async () => assert.equal((await refusedByBoth(lines))[0], refused));
 }
 
 test('neither gives a verdict on a log that an editor saved as UTF-16', async () => {

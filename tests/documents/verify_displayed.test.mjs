@@ -101,12 +101,17 @@ function cardTexts(welcome, leftOut = () => []) {
   return welcome.workshop.items
     .filter(({ kind }) => kind === 'vote')
     .flatMap((item) =>
-      item.rounds.map(({ round }) => {
+      item.rounds.map(({ round, status }) => {
         const card = createRoundCard(i18n);
         card.update(state, item, round, { status: 'right', verdicts: [] });
         for (const part of card.root.querySelectorAll('[hidden], .why, .chart-note, .bar-why')) part.remove();
         for (const id of leftOut(item.id, round)) card.root.querySelector(`[data-project="${id}"]`)?.remove();
-        return [...card.root.children].map(({ textContent }) => textContent).filter(Boolean);
+        // Only the server has the live result of an anonymous vote.
+        const is_live = status === 'open' && item.secrecy === 'pseudonymous' && item.method !== 'sheets',
+          turnout = ['ballots', 'turnout'].map((name) => card.root.querySelector(`[data-fact="${name}"]`));
+        return (is_live ? [card.root.firstChild, ...turnout] : [...card.root.children])
+          .map(({ textContent }) => textContent)
+          .filter(Boolean);
       }),
     );
 }

@@ -19,9 +19,11 @@ before(async () => {
   const desk = await Facilitator.open(running);
   const voter = new Voter(running, 'makers');
   await Promise.all([voter.start(), desk.act('open', { item: 'one' })]);
-  voter.cast('one', { choice: 'b' }, { id: '-A1-B1-C1-D1-E1-F1' });
+  voter.cast('one', { choice: 'b' });
   await voter.settled();
-  await desk.act('close', { item: 'one' });
+  const id = '-A1-B1-C1-D1-E1-F1';
+  desk.connection.send({ type: 'act', id, do: 'close', item: 'one' });
+  await desk.connection.waitFor('a reply to close', (message) => message.id === id);
   voter.stop();
   desk.close();
 });

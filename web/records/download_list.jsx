@@ -3,7 +3,6 @@
 import { useState } from 'preact/hooks';
 import { bestMatch, languageName, nameIn } from '../shared/language_choice.js';
 import { hasCheckCodes } from '../shared/purpose.js';
-import { isSealed } from '../shared/secrecy.js';
 import { openVotes } from '../shared/store.js';
 import { downloadRows } from './download_rows.js';
 import { audienceOf, hasLanguage, programOf } from './downloads.js';
@@ -157,9 +156,7 @@ export function DownloadList({ i18n, state, downloads, translate, children }) {
   );
   return (
     <div class="download-list">
-      {open.length > 0 && (
-        <p class="small note-open">{i18n.t(open.some(isSealed) ? 'open_note_secret' : 'open_note')}</p>
-      )}
+      {open.length > 0 && <p class="small note-open">{i18n.t('open_note')}</p>}
       {languages.length > 1 && (
         <label class="row small">
           {i18n.t('file_language')}

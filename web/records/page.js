@@ -146,7 +146,7 @@ function secrecy(i18n) {
       'div',
       { class: 'secrecy-parts' },
       el('div', null, el('h3', null, i18n.t('log_holds')), list('log_holds', 5)),
-      el('div', null, el('h3', null, i18n.t('log_secret')), list('log_secret', 4)),
+      el('div', null, el('h3', null, i18n.t('log_secret')), list('log_secret', 3)),
     ),
   );
 }

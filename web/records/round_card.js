@@ -97,6 +97,8 @@ export function createRoundCard(i18n, files, chart) {
     setShown(secrecy, secrecy.textContent !== '' && !group_work);
     setAttr(secrecy, 'data-secrecy', secrecyOf(item));
     const sealed = isSealed({ ...item, status: state_of });
+    // A secret round that was withheld, or annulled while open, has ballots that nobody has read.
+    const is_unread = state_of === 'closed' && !!result && result.turnout.ballots < cast;
     setText(number, i18n.t('round', { n: round }));
     setShown(number, (item.rounds ?? []).length > 1);
     setText(stands, i18n.t('stands'));
@@ -114,7 +116,7 @@ export function createRoundCard(i18n, files, chart) {
             [
               'abstained',
               i18n.t('abstained_term'),
-              sealed || !result || (state_of === 'open' && tally?.needs && cast > 0)
+              sealed || is_unread || !result || (state_of === 'open' && tally?.needs && cast > 0)
                 ? '–'
                 : i18n.number(abstentionsIn(result.turnout)),
             ],
@@ -137,7 +139,7 @@ export function createRoundCard(i18n, files, chart) {
       held_back ||
         i18n.t(sealed ? 'secret_waits' : coming ? 'whole_coming' : group_work ? 'plan_no_project' : 'no_ballots'),
     );
-    setShown(none, coming || !!held_back || (!counted && state_of !== 'waiting'));
+    setShown(none, coming || !!held_back || (!counted && !is_unread && state_of !== 'waiting'));
     const voted = counted && !isWritten(item);
     decision.update(item, hasVerdict(item, tally) && !group_work ? tally : null);
     setShown(outcome.root, voted);

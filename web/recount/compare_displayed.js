@@ -9,6 +9,7 @@ import { decides, METHODS } from '../shared/question_types.js';
 import { votesOf } from './results.js';
 import { exact } from './numbers.js';
 import { rulesIn } from './round.js';
+import { isHidden } from './sealed.js';
 
 /** @typedef {import('./compare.js').Difference} Difference */
 /** @typedef {import('./compare.js').Verdict} Verdict */
@@ -111,11 +112,16 @@ function roundDifferences(round, listed, { record, tally }) {
  */
 function compareOne(book, item, listed, { vote, rounds }, common) {
   const listedRound = (/** @type {number} */ number) => listed?.rounds.find(({ round }) => round === number),
-    as_results = rounds.map(({ record, tally }) => ({
-      // An open round has been compared in the results route.
-      ...(record.status === 'closed' ? tally : (listedRound(record.round) ?? { ballots: 0 })),
-      ...{ ...record, round: record.round, is_displayed: true },
-    })),
+    // The results route leaves out a round whose ballots are still secret, so only its status can be compared.
+    isStillSecret = (/** @type {Members} */ { round: number, status }) =>
+      item.rounds.some((one) => one.round === number && one.status === status && isHidden(item, one)),
+    as_results = rounds
+      .filter(({ record }) => !isStillSecret(record))
+      .map(({ record, tally }) => ({
+        // An open round has been compared in the results route.
+        ...(record.status === 'closed' ? tally : (listedRound(record.round) ?? { ballots: 0 })),
+        ...{ ...record, round: record.round, is_displayed: true },
+      })),
     of_vote = [
       ...voteDifferences(item, vote),
       ...differencesOf(

@@ -1,4 +1,4 @@
-// Puts placeholders where a title, an option or an earlier wording quotes hidden content, by the rule in docs/ballot-privacy.md.
+// Puts placeholders where a title, an option or an earlier wording quotes hidden content, by the rule in docs/withheld-content.md.
 
 import { termOf } from './methods/count.js';
 import { termNamed } from './responses.js';

@@ -68,11 +68,12 @@ export function quorumOf(item, round) {
 /**
  * A logged ballot as a ballot file has it. Its own fields cannot set its weight, and one that is no object gets the weight that makes it
  * invalid.
- * @param {unknown} content @param {string} group @param {string} [voter] @returns {Ballot & {n: number}}
+ * @param {unknown} content @param {string} group @param {string} [voter]
+ * @param {string} [before] its voter in the previous round, if that is another @returns {Ballot & {n: number}}
  */
-function asBallot(content, group, voter) {
+function asBallot(content, group, voter, before) {
   const is_object = typeof content === 'object' && content !== null && !Array.isArray(content);
-  return { ...(is_object ? content : {}), n: 1, weight: is_object ? 1 : -1, group, voter };
+  return { ...(is_object ? content : {}), n: 1, weight: is_object ? 1 : -1, group, voter, before };
 }
 
 /** @param {Item} item @param {Ballot[]} ballots @param {Record<string, unknown>} [changes] to its parameters */
@@ -112,14 +113,16 @@ export const hasCountedBallot = (item, round) =>
   turnoutOf(fileOf(item, distinctBallots(round), round.limits)).counted !== '0';
 
 /**
- * A spoiled paper of a group that has no share stays invalid when the group is counted without weights.
+ * A spoiled paper or decrypted ballot of a group that has no share stays invalid when the group is counted without weights.
  * @param {Item} item @param {Round} round @param {string[]} groups
  */
 const ballotsOfGroups = (item, round, groups) =>
   distinctBallots(round)
     .filter(({ group = '' }) => groups.includes(group))
     .map((ballot) =>
-      'spoiled' in ballot && !isValid(item, {}, ballot.group ?? '') ? { ...ballot, weight: -1 } : ballot,
+      (round.sealed || 'spoiled' in ballot) && !isValid(item, {}, ballot.group ?? '')
+        ? { ...ballot, weight: -1 }
+        : ballot,
     );
 
 /**
@@ -166,7 +169,7 @@ export function shiftOf(item, round) {
   if (round.sealed && (!previous.sealed || item.secrecy === 'secret')) return undefined;
   const rounds = [previous, round].map((one) => ({
     ballots: included(one).map(([voter, { ballot, group, before }]) =>
-      asBallot(ballot, group, one === round && round.sealed ? before?.toString() : voter),
+      asBallot(ballot, group, voter, round.sealed && String(before ?? '')),
     ),
   }));
   return count({ ...fileOf(item, []), rounds }).shifts[0];

@@ -73,11 +73,13 @@ export function recount(log) {
     if (entry.entry !== i + 1) throw new Error(`entry ${entry.entry} stands at place ${i + 1}`);
     const round = open.get(entry.item) ?? 1;
     if (entry.type === 'open') open.set(entry.item, round);
+    // Each close of a sealed round lists every ballot again.
+    if (entry.type === 'opened' && entry.n === 1) rounds.delete(`${entry.item}/${entry.round}`);
     if (entry.type === 'close') {
       open.delete(entry.item);
       checks.set(`${entry.item}/${round}`, shortCode(rootOf(leaves.slice(0, i + 1))));
     }
-    // Of a secret vote, after its close; each opened one is of a voter whom nobody knows.
+    // Of a sealed round, after its close; each opened one is of a voter whom nobody knows.
     if (entry.type === 'opened') checks.set(`${entry.item}/${entry.round}`, shortCode(rootOf(leaves.slice(0, i + 1))));
     if (entry.type === 'opened' || (entry.type === 'ballot' && open.get(entry.item) === entry.round)) {
       const key = `${entry.item}/${entry.round}`;

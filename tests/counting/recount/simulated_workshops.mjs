@@ -36,9 +36,11 @@ class Simulation {
   /** @param {object} file a ballot file, which gives the vote and its ballots @param {number} seed */
   constructor({ method, params, options, ballots }, seed) {
     this.below = randomFrom(seed);
+    this.is_older = seed % 7 >= 5;
     const is_tables = method === 'sheets',
       { group_weights, group_mode, ...own } = params,
       secrecy = is_tables ? 'pseudonymous' : this.oneOf(['pseudonymous', 'pseudonymous', 'named', 'secret']);
+    this.is_sealed = secrecy === 'secret' || (secrecy === 'pseudonymous' && !is_tables && !this.is_older);
     if (method === 'plurality' && !this.oneIn(3)) options = options.slice(0, 2);
     this.options = options;
     this.vote = { id: 'vote', kind: 'vote', title: 'Sample', method, secrecy, params: own };
@@ -61,7 +63,7 @@ class Simulation {
     );
     this.add('workshop', {
       code: '482913',
-      format: method === 'number' || own.reasons ? 7 : 6,
+      format: this.is_older ? 7 : 11,
       agenda: {
         ...{ sawt: 1, title: 'Sample', languages: ['en'], items: [this.vote] },
         groups: GROUPS.map((id) => ({ id, name: id })),
@@ -105,6 +107,7 @@ class Simulation {
       ballot = this.someBallot(),
       id = `ballot-${this.lines.length}`;
     if (this.vote.secrecy === 'secret') this.add('sealed', { ...where, once: id, sealed: 'AAAA' });
+    else if (this.is_sealed) this.add('sealed', { ...where, once: id, sealed: 'AAAA', group: this.groupOf(number) });
     else if (this.vote.method === 'sheets')
       this.add('ballot', {
         ...where,
@@ -178,7 +181,12 @@ class Simulation {
     const paper = () =>
       this.vote.secrecy === 'secret'
         ? { sealed: 'AAAA' }
-        : { group: this.groupOf(this.below(VOTERS)), ballot: this.oneIn(4) ? { spoiled: true } : this.someBallot() };
+        : {
+            group: this.groupOf(this.below(VOTERS)),
+            ...(this.is_sealed
+              ? { sealed: 'AAAA' }
+              : { ballot: this.oneIn(4) ? { spoiled: true } : this.someBallot() }),
+          };
     for (let left = 8; left > 0; left--) {
       const state = this.oneOf(['typing', 'ready', 'added', 'added', 'withdrawn']),
         has_papers = state === 'ready' || (state === 'added' && !this.oneIn(3));
@@ -193,11 +201,30 @@ class Simulation {
     }
   }
 
-  /** @param {boolean} closes */
-  holdRound(closes) {
-    const is_secret = this.vote.secrecy === 'secret',
-      voters = [];
-    this.command('open', { sealed: is_secret || undefined });
+  /** Lists the ballots that the recount expects, among entries that it does not. If it is wrong, the server's list differs. */
+  listAnonymousBallots() {
+    const round = replay(this.log).items.get('vote').rounds[this.round - 1],
+      groups = [...(round.to_list ?? [])].flatMap(([group, n]) => Array(n).fill(group)),
+      earlier = Array.from({ length: this.round > 1 ? VOTERS : 0 }, (_, at) => at + 1),
+      draw = (list) => list.splice(this.below(list.length), 1)[0];
+    for (let n = 1; groups.length > 0; n++) {
+      const entry = {
+        ...{ item: 'vote', round: this.round, n, code: `7K2M-${1000 + n}`, ballot: this.someBallot() },
+        ...{ close: round.closed, group: draw(groups) || undefined },
+        before: this.vote.method === 'delphi' && !this.oneIn(5) ? draw(earlier) : undefined,
+      };
+      const spare = [...GROUPS, 'others'].filter((group) => group !== entry.group && !groups.includes(group));
+      if (this.oneIn(12)) this.add('opened', { ...entry, ballot: {}, close: round.closed - 1 });
+      if (this.oneIn(12) && spare.length > 0) this.add('opened', { ...entry, ballot: {}, group: this.oneOf(spare) });
+      if (this.oneIn(30)) this.command(this.oneOf(['open', 'reveal']));
+      this.add('opened', entry);
+    }
+  }
+
+  /** @param {boolean} closes @param {string[]} [voters] of a round that is reopened */
+  holdRound(closes, voters = []) {
+    const is_secret = this.vote.secrecy === 'secret';
+    this.command('open', { sealed: this.is_sealed || undefined });
     const has_paper = ['plurality', 'approval', 'dots', 'seq_pav'].includes(this.vote.method) && this.oneIn(3);
     if (has_paper) this.command('paper', { round: this.round, mode: this.oneIn(4) ? 'only' : 'mixed' });
     for (let left = this.below(this.oneIn(3) ? 5 : 30); left > 0; left--)
@@ -209,7 +236,11 @@ class Simulation {
     this.command('close', { voters: this.oneIn(2) ? { all: 12, groups: { north: 6, south: 4, none: 1 } } : undefined });
     for (let n = 1; is_secret && n <= new Set(voters).size + (has_paper ? 6 : 0); n++)
       this.add('opened', { item: 'vote', round: this.round, n, code: `7K2M-${1000 + n}`, ballot: this.someBallot() });
+    if (this.is_sealed && !is_secret) this.listAnonymousBallots();
     for (let left = this.below(8); left > 0; left--) this.correct(voters);
+    if (this.is_older || !this.oneIn(3)) return;
+    if (this.oneIn(6)) for (const type of ['archive', 'unarchive']) this.command(type, { item: undefined });
+    this.holdRound(true, voters);
   }
 
   get log() {

@@ -167,7 +167,13 @@ export function cast({ method, options, params }, list) {
     const isBlank = (says.size ?? says.length) === 0;
     number[isBlank ? 'empty' : 'counted'] += n;
     if (!isBlank && n > 0n)
-      counted.push({ says, voter: ballot.voter, group: ballot.group ?? '', weight: weight.times(whole(n)) });
+      counted.push({
+        says,
+        voter: ballot.voter,
+        before: ballot.before,
+        group: ballot.group ?? '',
+        weight: weight.times(whole(n)),
+      });
   }
   const factors = new Map();
   for (const group of new Set(counted.map((ballot) => ballot.group))) {

@@ -161,8 +161,8 @@ export function shift(options, before, now) {
   const [old, fresh] = [before, now].map((vote) => rated(vote).on);
   const earlier = new Map(before.counted.map(({ voter, says }) => [voter, says]));
   return mapped(options, (option) => {
-    const moves = now.counted.flatMap(({ voter, says }) => {
-      const then = voter ? earlier.get(voter) : undefined;
+    const moves = now.counted.flatMap(({ voter, before: link = voter, says }) => {
+      const then = link ? earlier.get(link) : undefined;
       return then?.has(option) && says.has(option) ? [Math.abs(says.get(option) - then.get(option))] : [];
     });
     const [was, is] = [old, fresh].map((on) => spread(on.get(option)));
