@@ -57,6 +57,21 @@ const troubles = {
     await workshop.end(life);
   },
 
+  async 'it dies between a close and its list, twice'(workshop) {
+    for (let closes = 0; closes < 2; closes++) {
+      const { life } = await opened(workshop);
+      await votes(workshop);
+      workshop.shim.fail('kill after', 1, 1, kinds.sync);
+      must((await workshop.act({ do: 'close' })).type === 'gone', 'the close is acknowledged before its list is saved');
+      await life.ended;
+      workshop.leave();
+      await workshop.auditFolder();
+      must(workshop.auditor.is_listing, 'it did not die between the close and its list');
+      await workshop.recovers();
+    }
+    workshop.noRecovery = true;
+  },
+
   async 'the disk fails for good'(workshop) {
     const { life, ready } = await opened(workshop);
     await votes(workshop);
