@@ -59,12 +59,14 @@ function* voteAgainMoves({ state }, item, { other_list }) {
 }
 
 function* roundMoves(desk, item) {
-  for (const { round, status, void: reason } of item.rounds) {
+  for (const { round, status, ballots, opened, void: reason } of item.rounds) {
     const about = { item: item.id, round },
       acts = roundActs(desk, item, round).map(({ act }) => act);
     if (acts.includes('void') && reason === undefined)
       yield [`annul-${round}`, sending({ do: 'void', ...about, text: 'Out of order' })];
-    if (reason !== undefined) yield [`restore-${round}`, sending({ do: 'restore', ...about })];
+    // A secret round that was annulled while open has lost its ballots.
+    const is_unread = item.secrecy === 'secret' && ballots > 0 && !opened;
+    if (reason !== undefined && !is_unread) yield [`restore-${round}`, sending({ do: 'restore', ...about })];
     if (acts.includes('show-round') && desk.state.stage.round !== round)
       yield [`show-round-${round}`, (live) => live.commands.show(item, 'item', round)];
     if (item.status === 'open' && status === 'closed' && desk.state.stage.round !== round)
