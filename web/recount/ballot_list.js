@@ -21,10 +21,10 @@ export function noteWinners(item, round) {
 }
 
 /** @param {Context} context @param {Item} item @param {Round} round @param {number} cast its sealed ballots */
-function hasEveryoneVoted({ version, meeting, cards, is_survey }, item, round, cast) {
+function hasEveryoneVoted({ version, cards, is_survey }, item, round, cast) {
   if (version < SEALED_ANONYMOUS_FORMAT) return false;
   const { eligible } = rulesIn(item, round),
-    body = typeof eligible === 'number' ? eligible : (meeting?.members ?? validCards(cards));
+    body = typeof eligible === 'number' ? eligible : validCards(cards);
   if (body > 0 && cast >= body) return true;
   return !is_survey && cast >= FULL_ROOM_MIN && ballotsOf(round) >= (round.people?.of ?? Infinity);
 }

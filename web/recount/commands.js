@@ -95,8 +95,10 @@ export function act(book, context, entry, code) {
       orderAtOpen(context, item, entry.at);
       if (entry.sealed && round.status === 'waiting') round.sealed = new Map();
       if (round.status === 'waiting') round.is_revealed = item.is_live;
-      if (round.status === 'closed' && keptBallots(round) > 0 && round.withheld_under === undefined)
-        (round.earlier_winners ??= []).push(winnersByCount(item, round));
+      if (round.status === 'closed' && keptBallots(round) > 0) {
+        round.earlier_winners ??= [];
+        if (!round.withheld_under) round.earlier_winners.push(winnersByCount(item, round));
+      }
       if (round.correction?.changes_verdict) round.earlier_winners?.push(round.correction.first_adopted.join(' '));
       item.opened ??= entry.entry;
       round.first_opened ??= entry.entry;

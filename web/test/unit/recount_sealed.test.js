@@ -181,6 +181,10 @@ test('a secret round below the minimum is withheld, and can be reopened until it
   assert.equal(log.described.result.decision.is, 'withheld');
   log.open().cast('---').close().list(3, undefined, OF_SECRET);
   assert.deepEqual([log.refused, log.described.result.scores.A], [[], '3']);
+  assert.deepEqual(
+    log.described.notices.map((/** @type {any} */ { kind }) => kind),
+    ['reopened'],
+  );
   assert.deepEqual(log.open().refused, ['open']);
   assert.deepEqual(secret({}, {}, 10).cast('--').close().add('format', { version: 11 }).open().refused, ['open']);
 });
@@ -193,13 +197,9 @@ test('a secret round below the minimum is listed if everyone has voted', () => {
   assert.ok(isWithheld(secret({}, { settings }).cast('---').close({ present: 4 })));
   assert.ok(isWithheld(secret({}, { settings }).cast('--').close({ present: 2 })));
   assert.ok(isWithheld(secret({}, { settings }, 10).cast('---').close({ present: 3 })));
-  assert.ok(
-    !isWithheld(
-      secret({}, { settings, meeting: { members: 2 } })
-        .cast('--')
-        .close(),
-    ),
-  );
+  const committee = { settings, meeting: { members: 2 } };
+  assert.ok(!isWithheld(secret({ decides: true }, committee).cast('--').close()));
+  assert.ok(isWithheld(secret({ decides: false }, committee).cast('--').close()));
 });
 
 test('a secret ballot is listed without a group or a close', () => {
