@@ -57,7 +57,7 @@ test('a refusal without a message names the member or command that the client go
     '"a vote that was opened needs a new id")',
     '"an item cannot be moved after itself")',
     '"an item\'s id cannot be changed")',
-    '"only the ballots of a secret vote are sealed")',
+    '"only the ballots of anonymous and secret votes are sealed")',
     '"unknown command")',
     '"without must be voters of the round")',
     'std::move(problem)', // the members of `show` that choose the projector's appearance
