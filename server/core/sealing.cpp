@@ -37,34 +37,21 @@ struct listed_ballot {
     auto order() const { return std::tie(code, says.id, says.ballot, label, before, voter); }
 };
 
-using places_by_voter = std::unordered_map<std::string_view, std::uint64_t>;
-
-places_by_voter places_in_previous(const item_state& of, const vote_round& round, const round_keys& keys);
-
-std::vector<listed_ballot> sorted_ballots(const item_state& of, const vote_round& round, const round_keys& keys) {
-    const round_id id{of.plan.id, round.number};
-    const sealing_key& key = keys.at(id);
-    const places_by_voter previous = places_in_previous(of, round, keys);
+std::vector<listed_ballot> sorted_ballots(const sealed_copy& sealed) {
+    std::unordered_map<std::string_view, std::uint64_t> previous_places;
+    if (sealed.previous)
+        for (const listed_ballot& one : sorted_ballots(*sealed.previous))
+            previous_places.emplace(one.voter, previous_places.size() + 1);
     std::vector<listed_ballot> all;
-    all.reserve(round.sealed.size());
-    round.sealed.each([&](std::string_view voter, const kept_ballot& kept) {
-        if (round.excluded.contains(voter)) return;
-        decrypted_ballot says = decrypt(id, voter, kept.ballot, key);
-        const auto before = previous.find(voter);
-        all.push_back({code_of(says.id), std::move(says), round.list.label_of(kept.group),
-            before == previous.end() ? 0 : before->second, voter});
+    all.reserve(sealed.ballots.size());
+    sealed.ballots.each([&](std::string_view voter, const kept_ballot& kept) {
+        decrypted_ballot says = decrypt(sealed.round, voter, kept.ballot, sealed.key);
+        const auto before = previous_places.find(voter);
+        all.push_back({code_of(says.id), std::move(says), kept.group,
+            before == previous_places.end() ? 0 : before->second, voter});
     });
     std::ranges::sort(all, {}, &listed_ballot::order);
     return all;
-}
-
-// Empty unless the round is compared with the previous one, and that can still be decrypted.
-places_by_voter places_in_previous(const item_state& of, const vote_round& round, const round_keys& keys) {
-    places_by_voter places;
-    const vote_round* previous = round.shifts ? of.round(round.number - 1) : nullptr;
-    if (previous == nullptr || previous->is_final || !keys.contains({of.plan.id, previous->number})) return places;
-    for (const listed_ballot& one : sorted_ballots(of, *previous, keys)) places.emplace(one.voter, places.size() + 1);
-    return places;
 }
 
 // Made of the list and the place alone, so it says nothing of the voter, and is the same when a close is finished after
@@ -104,14 +91,27 @@ decrypted_ballot decrypt(
     return {text.substr(0, ballot - 1), text.substr(ballot, text.find(padding, ballot) - ballot)};
 }
 
-std::vector<ballot_opened> unseal(const item_state& of, const vote_round& round, const round_keys& keys) {
-    const sealing_key& key = keys.at({of.plan.id, round.number});
+std::shared_ptr<const sealed_copy> copy_sealed(const item_state& of, const vote_round& round, const round_keys& keys) {
+    const round_id id{of.plan.id, round.number};
+    sealed_copy copy{id, keys.at(id), round.list_close()};
+    round.sealed.each([&](std::string_view voter, const kept_ballot& kept) {
+        if (!round.excluded.contains(voter))
+            copy.ballots.put(voter, {0, "", kept.ballot, round.list.label_of(kept.group)});
+    });
+    const vote_round* previous = round.shifts ? of.round(round.number - 1) : nullptr;
+    if (previous != nullptr && !previous->is_final && keys.contains({of.plan.id, previous->number}))
+        copy.previous = copy_sealed(of, *previous, keys);
+    return std::make_shared<const sealed_copy>(std::move(copy));
+}
+
+std::vector<ballot_opened> unseal(const sealed_copy& sealed) {
     std::vector<ballot_opened> opened;
-    opened.reserve(round.to_open);
-    for (listed_ballot& one : sorted_ballots(of, round, keys)) {
+    opened.reserve(sealed.ballots.size());
+    for (listed_ballot& one : sorted_ballots(sealed)) {
         const std::uint64_t place = opened.size() + 1;
-        opened.push_back({of.plan.id, round.number, place, std::move(one.code), std::move(one.says.ballot),
-            salt_at(round.list_close(), place, key), std::string(one.label), round.list_close(), one.before});
+        opened.push_back(
+            {sealed.round.first, sealed.round.second, place, std::move(one.code), std::move(one.says.ballot),
+                salt_at(sealed.close, place, sealed.key), std::string(one.label), sealed.close, one.before});
     }
     return opened;
 }

@@ -8,6 +8,7 @@
 #include <sawt/workshop.hpp>
 
 #include <array>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -29,8 +30,19 @@ struct decrypted_ballot {
 decrypted_ballot decrypt(
     const round_id& round, std::string_view voter, std::string_view sealed, const sealing_key& key);
 
-// What a closed round has sealed, without the voters that were left out: in the order of their codes, which say nothing
-// of who voted when. The same each time. `keys` must have the round's key.
-std::vector<ballot_opened> unseal(const item_state& of, const vote_round& round, const round_keys& keys);
+// What a closed round has sealed, without the voters that were left out. It can be listed on any thread.
+struct sealed_copy {
+    round_id round;
+    sealing_key key{};
+    entry_number close = 0;                         // see ballot_opened
+    kept_ballots ballots{};                         // by voter, each with the label of its group
+    std::shared_ptr<const sealed_copy> previous{};  // the round that this one is compared with, if it has its key
+};
+
+// `keys` must have the round's key.
+std::shared_ptr<const sealed_copy> copy_sealed(const item_state& of, const vote_round& round, const round_keys& keys);
+
+// The ballots in the order of their codes, which say nothing of who voted when. The same each time.
+std::vector<ballot_opened> unseal(const sealed_copy& sealed);
 
 }  // namespace sawt::core

@@ -50,7 +50,9 @@ closing_advice advice_on_closing(const workshop& state, const item_state& vote) 
     }
     advice.needs_number = majority_in(vote.plan.params).base == majority_base::present;
     const std::uint64_t phones = round.ballots_told() - round.papers, limit = state.plan().rules.group_limit;
-    if (vote.plan.ballots == secrecy::secret && round.papers > 0 && phones < limit && round.ballots_told() >= limit)
+    const bool gets_result =
+        round.ballots_told() >= std::min(limit, attendance.members.value_or(limit)) || advice.is_complete;
+    if (vote.plan.ballots == secrecy::secret && round.papers > 0 && phones < limit && gets_result)
         advice.exposed_phones = phones;
     advice.holds_timer =
         advice.exposed_phones > 0 || advice.needs_number || advice.in_use.paper || advice.in_use.tablet;

@@ -77,7 +77,7 @@ std::vector<std::pair<std::string, std::string>> visible_round::edited_wordings(
 
 bool visible_round::is_final() const {
     const bool is_final = round_->is_sealed ? round_->is_final : item_->plan.ballots == secrecy::secret;
-    return is_staff(who_) && round_->status == item_status::closed && is_final;
+    return round_->status == item_status::closed && is_final;
 }
 
 std::optional<closing_advice> visible_round::closing() const {

@@ -107,7 +107,7 @@ public:
 
     bool was_reopened() const { return round_->was_reopened; }
 
-    // For the staff: it is closed, and its secrecy or its destroyed key rules out reopening.
+    // It is closed, and its secrecy or its destroyed key rules out reopening.
     bool is_final() const;
 
     // How many ideas were copied from flip charts, hidden ones included.

@@ -376,6 +376,13 @@ void room_host::count(room::count_key of, std::shared_ptr<const round_votes> vot
     });
 }
 
+void room_host::run_elsewhere(std::function<void()> work, std::function<void()> then) {
+    asio::post(counting_, [self = shared_from_this(), work = std::move(work), then = std::move(then)]() mutable {
+        self->in_room(std::move(work), at_work::aside);
+        self->at_home([then = std::move(then)](room_host&) { then(); });
+    });
+}
+
 room::random_bytes room_host::random() { return random_16(); }
 
 std::int64_t room_host::stopwatch_us() {

@@ -151,6 +151,7 @@ private:
     void broadcast_live_tally(const std::string& item, const std::string& subject, room::frame text) override;
     void hurry(core::role to) override;
     void count(room::count_key of, std::shared_ptr<const round_votes> votes) override;
+    void run_elsewhere(std::function<void()> work, std::function<void()> then) override;
     std::int64_t stopwatch_us() override;
     std::size_t behind() override;
     void dismiss(room::member_id who, std::string_view reason, core::language in) override;

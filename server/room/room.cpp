@@ -132,7 +132,7 @@ void room::take_cast(member_id id, member& who, core::cast asked, std::int64_t n
     const bool is_sealed = round != nullptr && round->is_sealed;
     // Admission comes first, because reading a ballot normalises its texts.
     auto why = who.as == role::voter ? admission_.check_voter(who, it) : std::nullopt;
-    auto ballot = secrets_.asked_as(members_.ballot_by(who, std::move(asked)), is_sealed);
+    auto [ballot, once] = secrets_.asked_as(members_.ballot_by(who, std::move(asked)), is_sealed);
     const auto logged = is_sealed ? nullptr : members_.with_private_id(who, ballot);
     state_.expect(*ballot);
     if (!why) why = core::objection(state_, who.as, gave_name, ballot->what());
@@ -149,7 +149,8 @@ void room::take_cast(member_id id, member& who, core::cast asked, std::int64_t n
     // Who changes their mind a thousand times is asked for patience: the phone sends its last choice again by itself.
     if (who.waiting > waiting_max || !changes_.take(who.participant, now_ms))
         return members_.refuse(id, ballot->what(), {reason::too_busy, "", {}});
-    if (is_sealed) return secrets_.propose_sealed(id, who.participant, ballot, whole_minute(now_ms / 1000));
+    if (is_sealed)
+        return secrets_.propose_sealed(id, who.participant, {ballot, std::move(once)}, whole_minute(now_ms / 1000));
     const bool is_secret = it != nullptr && it->plan.ballots == secrecy::secret;
     flight& proposed =
         pending_.propose(logged ? logged : ballot, id, is_secret ? it->now().opened_at : whole_minute(now_ms / 1000));
@@ -324,6 +325,7 @@ void room::tick(std::int64_t now_ms) {
         secrets_.drop_keys(now_ms);
         admission_.tell_turned_away(now_ms);
         admission_.leave_out_own(now_ms);
+        take_deferred(now_ms);
     }
     boards_.tick(now_ms);
     publish_sorting(now_ms);

@@ -48,6 +48,12 @@ public:
     // Counts on another thread; answered by counted().
     virtual void count(count_key of, std::shared_ptr<const round_votes> votes) = 0;
 
+    // Runs `work` on another thread, and `then` on the room's afterwards.
+    virtual void run_elsewhere(std::function<void()> work, std::function<void()> then) {
+        work();
+        then();
+    }
+
     // For a new voter's token and a new item's id: asked for when one is made, so that a ballot does not pay for it.
     virtual random_bytes random() = 0;
 

@@ -26,20 +26,19 @@ const vote_round* round_awaiting_list(const workshop& state, const applied& did)
 }
 
 // In the log a sealed ballot has no id, so a repeat is known by what stands for it.
-std::shared_ptr<const keyed_event> secret_rounds::asked_as(event ballot, bool is_sealed) const {
-    if (!is_sealed) return std::make_shared<const keyed_event>(std::move(ballot));
+secret_rounds::asked_ballot secret_rounds::asked_as(event ballot, bool is_sealed) const {
+    if (!is_sealed) return {std::make_shared<const keyed_event>(std::move(ballot)), ""};
     const auto& cast = std::get<ballot_cast>(ballot);
     ballot_sealed same;
     same.once = who_is_who_.once(cast.voter, cast.id);
     same.voter = cast.voter;
     const once_digest once = once_of(same);
-    return std::make_shared<const keyed_event>(std::move(ballot), once);
+    return {std::make_shared<const keyed_event>(std::move(ballot), once), std::move(same.once)};
 }
 
-void secret_rounds::propose_sealed(
-    member_id who, const core::pseudonym& caster, const std::shared_ptr<const keyed_event>& ballot, utc_seconds now) {
+void secret_rounds::propose_sealed(member_id who, const core::pseudonym& caster, asked_ballot asked, utc_seconds now) {
+    auto& [ballot, once] = asked;
     const auto& cast = std::get<ballot_cast>(ballot->what());
-    std::string once = who_is_who_.once(cast.voter, cast.id);
     const item_state& it = *state_.find(cast.item);
     const auto key = keys_.find({cast.item, cast.round});
     if (key == keys_.end()) return members_.refuse(who, ballot->what(), {reason::not_saving, "", {}});
@@ -54,11 +53,10 @@ void secret_rounds::propose_sealed(
     sealed.caster = caster;
 }
 
+// 128 random bits never repeat under one round's key, and each draw is a system call.
 core::sealing_nonce secret_rounds::new_nonce() {
-    core::sealing_nonce nonce;
-    const random_bytes first = out_.random(), second = out_.random();
-    std::copy(first.begin(), first.end(), nonce.begin());
-    std::copy_n(second.begin(), nonce.size() - first.size(), nonce.begin() + first.size());
+    core::sealing_nonce nonce{};
+    std::ranges::copy(out_.random(), nonce.begin());
     return nonce;
 }
 
@@ -159,14 +157,38 @@ bool secret_rounds::opens_by(const flight& what, const log::place& at, const app
 
 void secret_rounds::open_more(std::int64_t now_ms) {
     for (auto& [id, one] : openings_) {
-        if (one.flying > 0 || now_ms < one.again_ms || !keys_.contains(id)) continue;
+        if (one.flying > 0 || one.is_decrypting || now_ms < one.again_ms || !keys_.contains(id)) continue;
         const item_state& it = *state_.find(id.first);
         const vote_round& round = *it.round(id.second);
-        if (one.all.empty()) one.all = core::unseal(it, round, keys_);
-        for (std::size_t next = round.ballots.size(); next < one.all.size() && one.flying < opened_at_once; ++next) {
-            ++one.flying;
-            pending_.propose(log::keyed(one.all[next]), {}, round.closed_at);
+        if (one.all.empty() && round.to_open > opened_at_once) {
+            one.is_decrypting = true;
+            decrypt_elsewhere(core::copy_sealed(it, round, keys_));
+            continue;
         }
+        if (one.all.empty()) one.all = core::unseal(*core::copy_sealed(it, round, keys_));
+        propose_next(round, one);
+    }
+}
+
+// A long list would hold up the other workshops of this thread. Commands wait for it, as they do for its entries.
+void secret_rounds::decrypt_elsewhere(const std::shared_ptr<const core::sealed_copy>& sealed) {
+    const auto all = std::make_shared<std::vector<ballot_opened>>();
+    pending_.hold_acts();
+    out_.run_elsewhere([sealed, all] { *all = core::unseal(*sealed); },
+        [this, id = sealed->round, close = sealed->close, all] {
+            pending_.release_acts();
+            const auto found = openings_.find(id);
+            if (found == openings_.end() || found->second.close != close) return;  // another node has listed it
+            found->second.is_decrypting = false;
+            found->second.all = std::move(*all);
+            propose_next(*state_.find(id.first)->round(id.second), found->second);
+        });
+}
+
+void secret_rounds::propose_next(const vote_round& round, opening& one) {
+    for (std::size_t next = round.ballots.size(); next < one.all.size() && one.flying < opened_at_once; ++next) {
+        ++one.flying;
+        pending_.propose(log::keyed(one.all[next]), {}, round.closed_at);
     }
 }
 

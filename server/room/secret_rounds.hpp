@@ -22,10 +22,13 @@ public:
     bool key_kept(const core::round_id& of, bool done, std::int64_t now_ms);  // true for a new key
     void drop_keys(std::int64_t now_ms);
 
-    std::shared_ptr<const keyed_event> asked_as(event ballot, bool is_sealed) const;
+    struct asked_ballot {
+        std::shared_ptr<const keyed_event> ballot;  // under the key of its entry
+        std::string once;                           // of a sealed one
+    };
+    asked_ballot asked_as(event ballot, bool is_sealed) const;
 
-    void propose_sealed(member_id who, const core::pseudonym& caster, const std::shared_ptr<const keyed_event>& ballot,
-        utc_seconds now);
+    void propose_sealed(member_id who, const core::pseudonym& caster, asked_ballot asked, utc_seconds now);
 
     // Encrypts the papers of a pile in a sealed round, and leaves any other command alone. False if the key is missing.
     bool seal_papers(act& command);
@@ -42,12 +45,15 @@ private:
     struct opening {
         entry_number close = 0;            // see ballot_opened
         std::vector<ballot_opened> all{};  // empty until the first of them is proposed
+        bool is_decrypting = false;        // on another thread
         std::size_t flying = 0;
         std::int64_t again_ms = 0;                                 // not before, since the log could not save
         std::optional<std::pair<flight, log::place>> closed_by{};  // answered when there is a result
     };
 
     core::sealing_nonce new_nonce();
+    void decrypt_elsewhere(const std::shared_ptr<const core::sealed_copy>& sealed);
+    void propose_next(const vote_round& round, opening& one);
     void has_landed(const ballot_opened& one, std::int64_t now_ms);
     bool is_spare(const core::round_id& key) const;
 

@@ -31,7 +31,7 @@ struct secret_vote : tests::running {
     }
     std::vector<ballot_opened> closed() {
         acts(deed::close, "ideas");
-        return unseal(*state.find("ideas"), state.find("ideas")->now(), {{{"ideas", 1}, key}});
+        return unseal(*copy_sealed(*state.find("ideas"), state.find("ideas")->now(), {{{"ideas", 1}, key}}));
     }
 };
 

@@ -9,6 +9,7 @@
 #include "server/export/html/report.hpp"
 #include "server/export/pptx/presentation.hpp"
 #include "server/record/state/check_in.hpp"
+#include "server/record/state/sealed_rounds.hpp"
 #include "server/room/room.hpp"
 #include "tests/counting/random_ballots.hpp"
 
@@ -404,12 +405,23 @@ private:
         say(socket_of(0), std::move(asked));
     }
 
+    // What was written in the latest round. Only the room can read an open one.
+    std::vector<std::string> shown_terms(const item_state& it) {
+        if (!it.now().is_unread() || it.is_hidden(it.now())) return it.now().box->count().terms;
+        std::vector<std::string> terms;
+        if (const auto shown = hall_.result_finder()(it, it.now(), disclosure::picture::newest)) {
+            const json scores = json::parse(shown->result).at("scores");
+            for (const auto& [term, score] : scores.items()) terms.push_back(term);
+        }
+        return terms;
+    }
+
     // Up to two options of a vote, or texts that were written in it.
     json some_results(const std::string& item) {
         json some = json::array();
         const item_state* it = hall_.state().find(item);
         if (it == nullptr || it->rounds.empty()) return some;
-        const auto all = it->plan.option_ids.empty() ? it->now().box->count().terms : it->plan.option_ids;
+        const auto all = it->plan.option_ids.empty() ? shown_terms(*it) : it->plan.option_ids;
         for (std::size_t left = extras_.below(3); left > 0 && !all.empty(); --left) some.push_back(extras_.one_of(all));
         return some;
     }
@@ -418,7 +430,7 @@ private:
     json some_terms(const std::string& item, const json& else_this) {
         const item_state* it = hall_.state().find(item);
         if (it != nullptr && !it->rounds.empty() && it->plan.option_ids.empty() && !it->is_hidden(it->now())) {
-            const auto terms = it->now().box->count().terms;
+            const auto terms = shown_terms(*it);
             if (terms.size() >= 2) return json::array({terms.front(), terms.back()});
         }
         return {option_of(item, else_this), "leather", "wool"};
@@ -504,6 +516,20 @@ private:
         for (const log::stored_entry& one : lines) again.apply(std::get<entry>(read_entry(one.line)), one.leaf);
         for (const log::stored_entry& one : lines) print_new_type(one.line);
         room::room restarted(hall_.identities(), *this);
+        restarted.take_round_keys(hall_.round_keys());
+        for (const auto& it : again.items())
+            for (const vote_round& round : it->rounds) {
+                must(!round.is_opening(), "a closed round is never listed");
+                must(round.status == item_status::waiting ||
+                        round.needs_key() == hall_.round_keys().contains({it->plan.id, round.number}),
+                    "a round's key is kept too long, or destroyed too soon");
+            }
+        for (const log::stored_entry& one : lines) {
+            const entry logged = std::get<entry>(read_entry(one.line));
+            const auto* cast = std::get_if<ballot_cast>(&logged.what);
+            const item_state* it = cast == nullptr ? nullptr : again.find(cast->item);
+            must(it == nullptr || !it->has_ballots() || !takes_sealed_ballots(it->plan), "a ballot is not sealed");
+        }
         for (const log::stored_entry& one : lines) restarted.replay(std::get<entry>(read_entry(one.line)), one.leaf);
         must(restarted.results(true) == hall_.results(true), "a restart changes the results");
         const json live = without_open_results(hall_.results(true));
@@ -574,7 +600,7 @@ private:
     dice& extras_;
     std::unique_ptr<log::event_log> log_ = log::make_memory_log();
     std::vector<log::proposal> proposed_;
-    std::vector<core::round_id> keys_;  // of secret votes, on their way to the disk
+    std::vector<core::round_id> keys_;  // of sealed rounds, on their way to the disk
     std::vector<std::pair<room::count_key, std::shared_ptr<const round_votes>>> elsewhere_;
     std::map<std::uint64_t, std::string> tokens_;
     std::set<member_id> here_;

@@ -134,7 +134,8 @@ TEST_CASE("a step is the newest ballot about a third of the time, and a restart 
     for (int voter = 0; voter < 6; ++voter) vote.vote(voter, 20 + voter % 4);
     const std::vector<std::string> lines = vote.lines();
     const auto charts_under = [&](const std::string& secret) {
-        room::room node(core::identity({"facilitator-key", "stage-key", "organiser-key", secret, "", false}), vote);
+        room::room node(
+            core::identity({"facilitator-key", "stage-key", "organiser-key", secret, "", false, vote.kept_keys}), vote);
         std::vector<std::vector<int>> charts;
         for (const std::string& line : lines)
             if (!node.replay(std::get<entry>(read_entry(line)), leaf_hash(line)).counted_item.empty())

@@ -184,7 +184,7 @@ TEST_CASE("a ballot that the tablet resends gets its receipt again, but the id i
     room.step("close");
     const member_id again = room.tablet(2, room.code(1));
     CHECK(send(room, again, cast) == receipt);
-    cast["id"] = logged["id"];
+    cast["id"] = logged["once"];
     CHECK(send(room, again, cast)["reason"] == "closed");
 }
 
@@ -328,7 +328,7 @@ TEST_CASE("the verifier rejects a log in which a round has more voters than clai
 
     entry extra = std::get<entry>(read_entry(room.lines().back()));
     ++extra.number;
-    std::get<ballot_cast>(extra.what).voter = "someone-else";
+    std::get<ballot_sealed>(extra.what).voter = "someone-else";
     check.add(to_line(extra));
     const audit_report found = check.finish();
     REQUIRE(found.is == audit_report::verdict::altered);

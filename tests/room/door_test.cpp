@@ -36,7 +36,7 @@ TEST_CASE("one socket is one voter, whatever it says of itself later") {
     CHECK(b.clients[phone].dismissed == "another-voter");
     b.casts(phone, "ballot-2", R"({"points":{"b":3}})");
     b.flush();
-    CHECK(priorities(b).ballots.size() == 1);
+    CHECK(priorities(b).by_voter().size() == 1);
 }
 
 TEST_CASE("behind a locked door nobody new is counted, and those who were there come and go") {
@@ -67,23 +67,25 @@ TEST_CASE("behind a locked door nobody new is counted, and those who were there 
     CHECK_FALSE(b.last(back, "welcome")["you"].contains("outside"));
     b.casts(back, "ballot-2", R"({"points":{"b":3}})");
     b.flush();
-    CHECK(priorities(b).ballots.size() == 1);
+    CHECK(priorities(b).by_voter().size() == 1);
 
     b.acts(desk, "unlock-1", R"("do":"unlock")");
     b.flush();
     CHECK_FALSE(b.last(late, "welcome")["you"].contains("outside"));
     b.casts(late, "ballot-3", R"({"points":{"a":3}})");
     b.flush();
-    CHECK(priorities(b).ballots.size() == 2);
+    CHECK(priorities(b).by_voter().size() == 2);
     CHECK(b.hall.state().voters() == 3);
 }
 
 TEST_CASE("the desk is told when voters come faster than people do, and a round can be counted without them") {
-    bench b;
+    json agenda = json::parse(test::plan);
+    agenda["items"][1]["secrecy"] = "named";
+    bench b(agenda.dump());
     b.open();
     const member_id desk = b.facilitator();
     const auto votes = [&](const std::string& id, const std::string& ballot) {
-        const member_id phone = b.voter();
+        const member_id phone = b.joins(R"({"type":"hello","role":"voter","group":"tanneries","name":"Sample"})");
         b.casts(phone, id, ballot);
         b.flush();
         b.hall.leave(phone);
@@ -202,7 +204,7 @@ TEST_CASE("voters of the tablet end with its key") {
     }
     b.casts(on_tablet(), "ballot-2", R"({"points":{"b":3}})");
     b.flush();
-    CHECK(priorities(b).ballots.size() == 1);
+    CHECK(priorities(b).by_voter().size() == 1);
 }
 
 TEST_CASE("a lock behind latecomers holds from the moment it was sent") {
@@ -214,5 +216,5 @@ TEST_CASE("a lock behind latecomers holds from the moment it was sent") {
     for (const member_id phone : {early, late}) b.casts(phone, "ballot-1", R"({"points":{"a":3}})");
     b.flush();
     CHECK(b.last(late, "refused")["reason"] == "door-locked");
-    CHECK(priorities(b).ballots.size() == 1);
+    CHECK(priorities(b).by_voter().size() == 1);
 }

@@ -32,11 +32,10 @@ struct assembly : bench {
             REQUIRE(vote(*this, who, "v", {{"choice", "a"}}, round)["type"] == "receipt");
     }
 
-    // "receipt", or the detail of the refusal.
+    // "receipt", or the cause of the refusal.
     std::string exclude_last(std::size_t people) {
         const json answer = command(*this, desk, {{"do", "exclude"}, {"item", "v"}, {"since", joined.at(8 - people)}});
-        if (answer.contains("detail")) CHECK(answer["text"].get<std::string>().find("anonymous") != std::string::npos);
-        return answer.value("detail", answer["type"].get<std::string>());
+        return answer.value("cause", answer["type"].get<std::string>());
     }
     json cut_offs() {
         says(desk, R"({"type":"arrivals","item":"v","round":1})");
@@ -50,31 +49,17 @@ struct assembly : bench {
 
 }  // namespace
 
-TEST_CASE("an anonymous vote allows one cut-off, with group_limit ballots on each side") {
-    assembly room("pseudonymous");
+TEST_CASE("nobody can be excluded from an anonymous vote") {
+    const bool with_cards = GENERATE(false, true);
+    assembly room("pseudonymous", with_cards);
     room.open_and_vote();
     CHECK(room.cut_offs().empty());
+    CHECK(room.exclude_last(4) == "exclude-anonymous");
+    must_run(room, room.desk, {{"do", "lock"}, {"since", room.joined.at(4)}});
     room.step("close");
-    CHECK_FALSE(room.cut_offs().empty());
-    CHECK(room.exclude_last(2) == "exclude-too-few");
-    CHECK(room.exclude_last(6) == "exclude-too-few");
-    CHECK(room.exclude_last(5) == "receipt");
-    CHECK(room.exclude_last(4) == "exclude-again");
-    room.step("exclude");
-    CHECK(room.exclude_last(4) == "exclude-again");
-    room.step("round");
-    room.open_and_vote(2);
-    room.step("close");
-    CHECK(room.exclude_last(4) == "exclude-again");
-    CHECK(room.exclude_last(5) == "receipt");
-}
-
-TEST_CASE("with voting cards, nobody can be excluded from an anonymous vote") {
-    assembly room("pseudonymous", true);
-    room.open_and_vote();
-    room.step("close");
-    CHECK(room.exclude_last(4) == "exclude-with-cards");
-    CHECK(room.cut_offs().empty());
+    CHECK(room.cut_offs().empty() == with_cards);
+    CHECK(room.exclude_last(4) == "exclude-anonymous");
+    CHECK(room.hall.state().find("v")->now().box->cast().ballots == 8);
 }
 
 TEST_CASE("a named vote allows any cut-off") {
@@ -85,20 +70,28 @@ TEST_CASE("a named vote allows any cut-off") {
     CHECK(room.exclude_last(2) == "receipt");
 }
 
-TEST_CASE("an exclusion that an earlier release allowed still replays") {
-    assembly room("pseudonymous", true);
-    room.open_and_vote();
-    act single;
-    single.what = deed::exclude;
-    single.by = "facilitator";
-    single.item = "v";
-    single.since = room.joined.back();
-    single.without = {json::parse(room.lines().back())["voter"].get<std::string>()};
-    room.step("close");
-    std::vector<std::string> lines = room.lines();
-    lines.push_back(to_line({lines.size() + 1, room.now / 1000, single}));
-    const bench replayed(lines, {});
-    CHECK(replayed.hall.state().find("v")->now().ballots_told() == 7);
+TEST_CASE("an exclusion that an earlier release allowed still counts, and can be undone but not repeated") {
+    std::vector<std::string> lines = assembly("pseudonymous").lines();
+    const auto add = [&](const event& what) { lines.push_back(to_line({lines.size() + 1, 1795507200, what})); };
+    act step;
+    step.item = "v";
+    step.what = deed::open;
+    add(step);
+    for (const char* voter : {"early", "late"})
+        add(ballot_cast{"ballot-1", "v", 1, voter, "", "phone", R"({"choice":"a"})"});
+    step.what = deed::close;
+    add(step);
+    step.what = deed::exclude;
+    step.since = 9;
+    step.without = {"late"};
+    add(step);
+    bench replayed(lines, {});
+    const vote_round& round = replayed.hall.state().find("v")->now();
+    CHECK(round.box->cast().ballots == 1);
+    const member_id desk = replayed.facilitator();
+    must_run(replayed, desk, {{"do", "exclude"}, {"item", "v"}});
+    CHECK(round.box->cast().ballots == 2);
+    CHECK(command(replayed, desk, {{"do", "exclude"}, {"item", "v"}, {"since", 9}})["cause"] == "exclude-anonymous");
 }
 
 }  // namespace sawt::test::exclusion

@@ -1,4 +1,4 @@
-// Voters who are invented for the occasion do not make a small group large enough to be shown.
+// Voters who are invented for the occasion do not make a small group large enough in the workshop's merge order.
 #include "tests/room/bench.hpp"
 
 using namespace sawt;
@@ -8,9 +8,10 @@ using test::bench;
 
 namespace {
 
-bool has_groups_in_count(const bench& b) {
-    const item_state& vote = *b.hall.state().find("priorities");
-    return !b.hall.state().count(vote, vote.now()).groups.empty();
+bool are_designers_apart(const bench& b) {
+    const std::vector<std::string> groups{"designers", "tanneries"};
+    const std::vector<std::uint64_t> people{5, 12};
+    return !b.hall.state().order().together(groups, people).front();
 }
 
 }  // namespace
@@ -28,7 +29,7 @@ TEST_CASE("newcomers of a minute lift no group of a hall that has gathered, at t
     b.open();
     for (const member_id phone : phones) b.casts(phone, "ballot-1", R"({"points":{"a":1}})");
     b.flush();
-    CHECK(has_groups_in_count(b) != has_gathered);
+    CHECK(are_designers_apart(b) != has_gathered);
 }
 
 // A stranger brought four designers to the only one; the desk saw them come, locked the door, and so made them count.
@@ -51,7 +52,7 @@ TEST_CASE("newcomers of a minute lift no group when the door is locked") {
             b.acts(b.facilitator(), deed + std::to_string(b.now), R"("do":")" + deed + '"');
             b.flush();
         }
-        return has_groups_in_count(b);
+        return are_designers_apart(b);
     };
     CHECK_FALSE(stand_apart_after(0));
     CHECK_FALSE(stand_apart_after(59));

@@ -209,7 +209,7 @@ TEST_CASE("a command does not wait behind pending upvotes") {
     const member_id who = room.follower(1);
     const json id = room.ask(who, "How?")["entry"];
     room.says(who, json{{"type", "upvote"}, {"id", "upvote-01"}, {"question", id}}.dump());
-    room.acts(room.desk, "open-vote", R"("do":"open","item":"v")");
+    room.acts(room.desk, "show-vote", R"("do":"show","item":"v")");
     CHECK(room.proposed.size() == 2);
 }
 

@@ -78,12 +78,13 @@ TEST_CASE("a ballot that was replaced says by which one, also after a restart") 
 
 TEST_CASE("a voter is told which of their ballots stand, in each round, and which are left out") {
     json agenda = json::parse(plan);
-    agenda["settings"]["group_limit"] = 1;
+    agenda["items"][1]["secrecy"] = "named";
     bench b(agenda.dump());
     b.open();
-    const member_id desk = b.facilitator(), early = b.voter();
+    const std::string hello = R"({"type":"hello","role":"voter","group":"tanneries","name":"Sample"})";
+    const member_id desk = b.facilitator(), early = b.joins(hello);
     b.flush();
-    const member_id late = b.voter();
+    const member_id late = b.joins(hello);
     b.flush();
     const std::string token = told_token(b, late);
     const auto since = std::to_string(b.hall.state().last());

@@ -207,7 +207,7 @@ TEST_CASE("after a start even the first count of a heavy round is made elsewhere
     before.open();
     for (int i = 0; i < 16; ++i) before.casts(before.voter(), "ballot-1", R"({"points":{"a":1}})");
     before.flush();
-    bench b(before.lines(), {});
+    bench b(before.lines(), before.kept_keys);
     const member_id desk = b.facilitator();
     CHECK_FALSE(b.last(desk, "welcome")["tallies"][0].contains("result"));
     REQUIRE(b.elsewhere.size() == 1);

@@ -17,7 +17,7 @@ TEST_CASE("a receipt is sent when the log has the ballot, not before") {
     const json receipt = b.last(phone, "receipt");
     CHECK(receipt["id"] == "ballot-1");
     CHECK(receipt["entry"] == b.hall.state().last());
-    CHECK(b.hall.state().find("priorities")->now().ballots.size() == 1);
+    CHECK(b.hall.state().find("priorities")->now().by_voter().size() == 1);
 }
 
 TEST_CASE("the same ballot sent often, before and after it is durable, is one ballot with one receipt") {
@@ -30,7 +30,7 @@ TEST_CASE("the same ballot sent often, before and after it is durable, is one ba
     const auto receipts = b.got(phone, "receipt");
     REQUIRE(receipts.size() == 4);
     for (const json& one : receipts) CHECK(one == receipts.front());
-    CHECK(b.hall.state().find("priorities")->now().ballots.size() == 1);
+    CHECK(b.hall.state().find("priorities")->now().by_voter().size() == 1);
     CHECK(b.hall.state().last() == 4);  // workshop, open, join, one ballot
 }
 
@@ -49,7 +49,7 @@ TEST_CASE("a second tab of the same phone is the same voter with the same ballot
     CHECK(welcome["room"]["connected"] == 1);
     b.casts(second, "ballot-2", R"({"points":{"b":1}})");
     b.flush();
-    CHECK(b.hall.state().find("priorities")->now().ballots.size() == 1);
+    CHECK(b.hall.state().find("priorities")->now().by_voter().size() == 1);
     CHECK(b.hall.state().voters() == 1);
 }
 
@@ -270,7 +270,7 @@ TEST_CASE("a cast by HTTP is the same voter's ballot, answered once") {
     visit(2, R"({"id":"ballot-2","item":"priorities","round":1,"ballot":{"points":{"a":3,"b":3}}})");
     CHECK(b.last({9, 2}, "refused")["detail"] == "too-many");
     visit(3, R"({"id":"ballot-3","item":"priorities","round":1,"ballot":{"points":{"b":1}}})");
-    CHECK(b.hall.state().find("priorities")->now().ballots.size() == 1);
+    CHECK(b.hall.state().find("priorities")->now().by_voter().size() == 1);
     CHECK(b.clients[member_id{9, 3}].got.size() == 1);
 }
 
@@ -288,6 +288,7 @@ TEST_CASE("a room replayed from its log goes on where it was") {
     again.log = std::move(b.log);
     (void)again.log->follow("482913", 2, 1000,
         [&](log::stored_entry&& one) { again.hall.replay(std::get<entry>(read_entry(one.line)), one.leaf); });
+    again.hall.take_round_keys(b.kept_keys);
     CHECK(again.hall.state().root() == b.hall.state().root());
     const member_id back = again.joins(R"({"type":"hello","role":"voter","token":")" + token + "\"}");
     CHECK(again.last(back, "welcome")["mine"]["priorities"]["id"] == "ballot-1");

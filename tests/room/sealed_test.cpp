@@ -116,17 +116,13 @@ std::size_t best_guess(
 
 }  // namespace
 
-TEST_CASE(
-    "who sees everybody vote and gets the log reads an ordinary vote, and of a secret one no more than by chance") {
+TEST_CASE("who sees everybody vote and gets the log links no more ballots to their voters than by chance") {
     const std::vector<std::size_t> truth = choices();
     for (const std::string secrecy : {"pseudonymous", "secret"}) {
         secret_vote day(secrecy);
         for (std::size_t i = 0; i < people; ++i) day.vote(i, truth[i]);
         day.closes();
-        if (secrecy == "pseudonymous") {
-            CHECK(best_guess(day.b, "ballot", "ballot", truth) == people);
-            continue;
-        }
+        CHECK(entries_of(day.b, "ballot").empty());
         // By chance one in thirty is right; the best of two hundred guesses has five or six.
         CHECK(best_guess(day.b, "sealed", "opened", truth) <= 7);
 
@@ -288,7 +284,6 @@ TEST_CASE("a secret vote of fewer than the workshop's limit is never opened, and
     for (std::size_t i = 0; i < 4; ++i) day.vote(i, i);
     day.closes();
     CHECK(entries_of(day.b, "opened").empty());
-    CHECK(day.b.kept_keys.empty());
     const json round = json::parse(day.b.hall.results(true))["items"][0]["rounds"][0];
     CHECK(round["ballots"] == 4);
     CHECK(round["result"]["decision"] == json{{"is", "withheld"}, {"best", "4"}, {"needed", "5"}});

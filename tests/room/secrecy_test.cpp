@@ -45,7 +45,7 @@ TEST_CASE(
     CHECK(b.last(desk, "tally")["ballots"] == 1);
     CHECK_FALSE(b.last(desk, "tally").contains("result"));
     CHECK(json::parse(b.hall.results(true))["items"].empty());
-    CHECK(json::parse(b.hall.results(true))["log_until"] == opening["entry"].get<entry_number>() - 1);
+    CHECK_FALSE(json::parse(b.hall.results(true)).contains("log_until"));
     for (const char* hello : {R"({"type":"hello","role":"facilitator","key":"facilitator-key"})",
              R"({"type":"hello","role":"organiser","key":"organiser-key"})",
              R"({"type":"hello","role":"stage","key":"stage-key"})",

@@ -29,7 +29,7 @@ struct survey : bench {
 TEST_CASE("a survey's welcome has its slides, all its questions and the voter's answers, also after a restart") {
     survey room;
     vote(room, phone(room, 1, {{"group", "g"}}), "q1", {{"choice", "b"}});
-    bench again(room.lines(), {});
+    bench again(room.lines(), room.kept_keys);
     const json welcome = again.last(phone(again, 1), "welcome");
     CHECK(welcome["workshop"]["self_paced"] == true);
     CHECK(welcome["workshop"]["items"].size() == 3);
@@ -43,7 +43,7 @@ TEST_CASE("a deadline that passes while the server is down closes every question
         "bad-act");
     for (const char* item : {"q1", "q2"})
         must_run(room, room.desk, {{"do", "countdown"}, {"item", item}, {"seconds", 60 * 86400}, {"then", "close"}});
-    bench again(room.lines(), {});
+    bench again(room.lines(), room.kept_keys);
     CHECK_FALSE(again.hall.idle());
     again.now += std::int64_t{61} * 86400 * 1000;
     again.pass(100);

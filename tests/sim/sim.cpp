@@ -120,7 +120,8 @@ private:
     void steer() {
         person& desk = people_[0];
         if (!desk.id.empty()) return send(desk);
-        const item_status is = seen_by(desk).status;
+        item_status is = seen_by(desk).status;
+        if (is == item_status::closed && in_.below(2) == 0) is = item_status::waiting;  // it tries to reopen
         const workshop& state = nodes_[desk.at]->its.state();
         if (state.is_archived()) return ask(desk, R"("type":"act","do":"unarchive")");
         // Only once all have joined: an archived workshop sends newcomers away.
@@ -178,11 +179,16 @@ private:
     std::string id_of(const event& what) const {
         if (const auto* cast = std::get_if<ballot_cast>(&what)) return cast->id;
         if (const auto* done = std::get_if<act>(&what)) return done->id;
-        if (const auto* one = std::get_if<ballot_opened>(&what)) return one->code;
+        if (const auto* one = std::get_if<ballot_opened>(&what)) return one->code + std::to_string(one->close);
         if (const auto* cast = std::get_if<ballot_sealed>(&what))
             for (const auto& [id, choice] : choices_)
                 if (nodes_[0]->its.identities().once(cast->voter, id) == cast->once) return id;
         return {};
+    }
+
+    bool was_refused(const log::placed& command) const {
+        const auto known = nodes_[0]->its.state().answered(command.what->once());
+        return known && known->refused;
     }
 
     std::size_t audit() {
@@ -210,7 +216,7 @@ private:
             if (done == nullptr) continue;
             if (done->what == deed::archive && open == 0 && !refused_.contains(id)) archived = true;
             if (done->what == deed::unarchive) archived = false;
-            if (done->what == deed::open && !archived) open = *done->round;
+            if (done->what == deed::open && !archived && !was_refused(one)) open = *done->round;
             if (done->what == deed::close && done->round == open) open = 0;
             countdowns += (done->what == deed::countdown) - (done->by == "countdown");
             must(countdowns >= 0, "a countdown has closed twice");
@@ -230,11 +236,14 @@ private:
 
     void compare(node& at, const vote_round& round, const std::map<std::string, std::string>& choices) {
         must(round.ballots_told() == choices.size(), "a node has other ballots than the recount");
-        must(!round.is_opening(), "a secret vote is never opened");
-        must(round.status != item_status::closed || !in_.keys.contains({"v", round.number}),
-            "the key of a closed vote is kept");
+        const bool is_secret = at.its.state().find("v")->plan.ballots == secrecy::secret;
+        const bool has_key = in_.keys.contains({"v", round.number});
+        must(!round.is_opening(), "a closed vote is never listed");
+        must(!is_secret || round.ballots.empty() || !has_key, "the key of a listed secret vote is kept");
+        must(round.status == item_status::waiting || has_key == !round.is_final,
+            "a key is missing, or outlives its round");
         const room::frame tally = at.at_desks["v/" + std::to_string(round.number)];
-        if (tally == nullptr || choices.empty() || (round.is_sealed && round.status == item_status::open)) return;
+        if (tally == nullptr || choices.empty() || (is_secret && round.status == item_status::open)) return;
         const std::string scores = tally->substr(std::min(tally->find("\"scores\""), tally->size()));
         if (round.status == item_status::open) {  // it holds ballots back, and each node must hold the same ones
             const std::string shown = value_in(scores, "a") + " " + value_in(scores, "b");

@@ -34,7 +34,14 @@ TEST_CASE("a ballot's line is canonical JSON, though it is written by hand") {
     CHECK(canonical(nlohmann::json::parse(line)) == line);
     entry without_group = ballot_entry();
     std::get<ballot_cast>(without_group.what).group.clear();
-    CHECK(canonical(nlohmann::json::parse(to_line(without_group))) == to_line(without_group));
+    const std::vector<event> others{without_group.what, ballot_sealed{"once", "v", 1, "v-1", "phone", "AAAA", "makers"},
+        ballot_opened{"v", 2, 17, "7K2M-94QD", R"({"points":{"brand":2}})", "salt", "others", 40, 3},
+        ballot_opened{"v", 2, 17, "7K2M-94QD", R"({"words":["صوف"]})", "salt", "makers", 40, 3}};
+    for (const event& what : others) {
+        const std::string other = to_line({58, 1795507200, what});
+        CHECK(canonical(nlohmann::json::parse(other)) == other);
+        CHECK(to_line(read(other)) == other);
+    }
 }
 
 TEST_CASE("every kind of entry comes back from its line as it was, byte for byte") {

@@ -27,7 +27,7 @@ audit_report audited_with_key(const lines_of_log& file) { return audited(file, {
 
 TEST_CASE("a signed log with content that this version does not know needs a newer version") {
     const std::string members =
-        GENERATE(as<std::string>{}, R"({"type":"format","version":11})", R"({"type":"format","version":4294967298})",
+        GENERATE(as<std::string>{}, R"({"type":"format","version":12})", R"({"type":"format","version":4294967298})",
             R"({"type":"question","text":"Why?"})", R"({"type":"thaw","by":"facilitator","slowly":true})",
             R"({"type":"add","by":"facilitator","what":{"id":"s","kind":"slide","title":"S","video":"a1"}})",
             R"({"type":"agenda","by":"facilitator","what":{"settings":{"cards":true}}})");
@@ -54,7 +54,7 @@ TEST_CASE("a newer version can be declared in the first entry") {
 }
 
 TEST_CASE("declaring a newer version does not hide a change to a signed log") {
-    const lines_of_log entries = with_entry(R"({"type":"format","version":11})");
+    const lines_of_log entries = with_entry(R"({"type":"format","version":12})");
 
     lines_of_log changed = downloaded(entries);
     changed[6].replace(changed[6].find("\"at\":\"2"), 7, "\"at\":\"3");

@@ -160,7 +160,7 @@ TEST_CASE("a sealed round takes sealed ballots alone, and has a result once the 
     hall w;
     act open;
     open.what = deed::open;
-    open.item = "usual";
+    open.item = "named";
     open.sealed = true;
     CHECK(why(w.does(open)) == reason::bad_act);
     open.item = "secret";

@@ -3,6 +3,7 @@
 // The calls that take a digest by its name cost twice what hashing an entry does, in looking it up and in working
 // memory from the heap.
 #define OPENSSL_SUPPRESS_DEPRECATED
+#include <openssl/evp.h>
 #include <openssl/sha.h>
 #include <sodium.h>
 
@@ -78,22 +79,22 @@ std::string to_base64(std::span<const std::uint8_t> bytes) {
     return text;
 }
 
-// libsodium's sizes include a null byte at the end of the text.
+// Every sealed ballot passes through here, and libsodium's constant-time coder takes several times as long as
+// OpenSSL's.
 void append_base64(std::string& into, std::span<const std::uint8_t> bytes) {
     const std::size_t before = into.size();
-    into.resize(before + sodium_base64_encoded_len(bytes.size(), sodium_base64_VARIANT_ORIGINAL));
-    sodium_bin2base64(&into[before], into.size() - before, bytes.data(), bytes.size(), sodium_base64_VARIANT_ORIGINAL);
-    into.pop_back();
+    into.resize(before + (bytes.size() + 2) / 3 * 4);  // its terminator takes the one that OpenSSL writes
+    EVP_EncodeBlock(reinterpret_cast<unsigned char*>(&into[before]), bytes.data(), static_cast<int>(bytes.size()));
 }
 
-// libsodium 1.0.18 takes any byte outside ASCII for a digit, so the result must encode to the same text.
+// Only the one text that to_base64 gives for the bytes.
 std::optional<std::vector<std::uint8_t>> from_base64(std::string_view text) {
     std::vector<std::uint8_t> bytes(text.size() + 1);  // never a null pointer
-    std::size_t size = 0;
-    if (sodium_base642bin(bytes.data(), bytes.size(), text.data(), text.size(), nullptr, &size, nullptr,
-            sodium_base64_VARIANT_ORIGINAL) != 0)
-        return std::nullopt;
-    bytes.resize(size);
+    const int size = EVP_DecodeBlock(
+        bytes.data(), reinterpret_cast<const unsigned char*>(text.data()), static_cast<int>(text.size()));
+    const int padding = text.ends_with("==") ? 2 : text.ends_with('=') ? 1 : 0;  // OpenSSL decodes it as zeros
+    if (size < padding) return std::nullopt;
+    bytes.resize(static_cast<std::size_t>(size - padding));
     if (to_base64(bytes) != text) return std::nullopt;
     return bytes;
 }
