@@ -73,6 +73,8 @@ export function readPage({ address, is_fixed, changing }) {
   }
   const lineCount = (boxes) => new Set(boxes.map(({ top }) => Math.round(top / 4))).size;
 
+  // The projector's buttons float above it while the pointer moves, which a browser can report without any input.
+  const POINTER_TOOLS = '.tools';
   const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
   for (let node = walker.nextNode(); node; node = walker.nextNode()) {
     const element = node.parentElement,
@@ -81,7 +83,7 @@ export function readPage({ address, is_fixed, changing }) {
     if (PLACEHOLDER.test(text)) placeholders.push(`${nameOf(element)} says "${text}"`);
     const frame = frameOf(element),
       size = parseFloat(getComputedStyle(element).fontSize) * Math.abs(element.getScreenCTM?.().d ?? 1);
-    if (frame.is_hidden || element.closest('.visually-hidden, select, textarea')) continue;
+    if (frame.is_hidden || element.closest(`.visually-hidden, select, textarea, ${POINTER_TOOLS}`)) continue;
     const boxes = boxesOf(node, node.data.indexOf(text), node.data.indexOf(text) + text.length, size);
     if (boxes.length === 0) continue;
     const report = (what) => faults.add(`${nameOf(element)} ${what}: "${text.slice(0, 50)}"`);
@@ -107,7 +109,7 @@ export function readPage({ address, is_fixed, changing }) {
 
   const objects = [...root.querySelectorAll('img, .qr, button, input:not([type=radio], [type=checkbox], [type=file])')]
     .filter((element) => element.checkVisibility({ visibilityProperty: true, opacityProperty: true }))
-    .filter((element) => !frameOf(element).is_hidden)
+    .filter((element) => !frameOf(element).is_hidden && !element.closest(POINTER_TOOLS))
     .map((element) => {
       const { layer, view } = frameOf(element.parentElement);
       return { element, layer: frameOf(element).layer ?? layer, box: intersect(element.getBoundingClientRect(), view) };
