@@ -79,26 +79,31 @@ std::string in_first_language(const local_text& text, const workshop& state) {
     return one_line(text.in(first_language(state)));
 }
 
+std::string turnout_line(const turnout& cast) {
+    std::string line = plural(cast.ballots, "ballot", "ballots") + ": " + std::to_string(cast.counted()) +
+        " counted, " + std::to_string(cast.empty - cast.spoiled) + " empty";
+    if (cast.spoiled > 0) line += ", " + std::to_string(cast.spoiled) + " spoiled";
+    if (cast.superseded > 0)
+        line += "; " + std::to_string(cast.superseded) + " replaced by a later ballot from the same voter";
+    return line;
+}
+
 void print_round(std::ostream& to, const workshop& state, const item_state& it, const vote_round& round) {
     const round_result counted = without_covered(it.plan, state.count(it, round));
     to << "\n  " << in_first_language(it.plan.title, state) << " (" << one_line(it.plan.method) << ")";
     if (it.rounds.size() > 1) to << ", round " << round.number;
     to << ", " << to_text(round.status);
     if (!round.check.empty()) to << ", check code " << round.check;
-    if (round.is_unread() || round.was_annulled_unread) {
-        to << "\n    " << plural(round.ballots_told(), "ballot", "ballots") << ", not decrypted\n";
-        return;
-    }
-    to << "\n    " << plural(counted.cast.ballots, "ballot", "ballots") << ": " << counted.cast.counted()
-       << " counted, " << counted.cast.empty - counted.cast.spoiled << " empty";
-    if (counted.cast.spoiled > 0) to << ", " << counted.cast.spoiled << " spoiled";
-    if (counted.cast.superseded > 0)
-        to << "; " << counted.cast.superseded << " replaced by a later ballot from the same voter";
-    to << "\n";
+    const bool is_unread = round.is_unread() || round.was_annulled_unread;
+    to << "\n    "
+       << (is_unread ? plural(round.ballots_told(), "ballot", "ballots") + ", not decrypted"
+                     : turnout_line(counted.cast))
+       << "\n";
     if (!it.plan.note.empty()) to << "    Note: " << in_first_language(it.plan.note, state) << "\n";
     for (const std::string& line : exporting::plain_text::recount_notices(
              notices_of(state, it, round, notice_audience::documents), first_language(state)))
         to << "    " << one_line(line) << "\n";
+    if (is_unread) return;
     const json result = to_json(counted.total, counted.cast, round.box->entitled(), it.plan.option_ids);
     const bool closed = round.status == item_status::closed;
     const verdict decided = verdict_on(it.plan, round, counted);

@@ -153,8 +153,7 @@ std::optional<problem> hall::open_old_room(const log::workshop_record& record, c
     const auto keys = core::read_keys(record.secrets);
     if (!keys) return unreadable_keys(record.code);
     std::optional<workshop_summary> summary;
-    if (const auto found = known.find(record.code);
-        found != known.end() && found->second.last == record.last && keys->rounds.empty()) {
+    if (const auto found = known.find(record.code); found != known.end() && found->second.last == record.last) {
         summary = found->second;
     } else {
         const auto replayed = make_host(record, *keys);

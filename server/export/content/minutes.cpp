@@ -124,6 +124,7 @@ decision decision_of(const chronicle& of, const item_state& it, const vote_round
         told.stacks.push_back(std::move(topic.terms));
     }
     told.why = explain(of.state().plan(), worded, merged);
+    if (told.is_unread) told.why.decided = {};  // it would say that no ballots were counted
     if (asks_for_reasons(it.plan)) told.reasons = reasons_in(of.state(), it, round);
     told.is_in_survey = of.state().plan().rules.self_paced;
     told.is_replaced = of.state().replacement_of(it.plan.id) != nullptr;

@@ -65,7 +65,7 @@ private:
 
     void add_answers() {
         const bool are_readable = of_.has_result() || of_.ballots_that_are("empty") > 0;  // else they may be encrypted
-        if (place_ == facts_for::vote_log && of_.is_void())
+        if (place_ == facts_for::vote_log && (of_.is_void() || of_.is_unread))
             add("counted", words::ballots, in_.number(of_.ballots));
         else if (place_ == facts_for::vote_log)
             add_count("counted", words::counted, "counted", true);

@@ -139,7 +139,8 @@ void add_agenda_slide(const voice& in, const minutes& told, const item& slide, s
 std::string omitted_votes(const voice& in, const minutes& told, const strategy_plan& plan) {
     std::vector<std::string> lines;
     for (const decision& one : told.decisions) {
-        if (!one.speaks || one.is_replaced || one.status == item_status::waiting) continue;
+        const bool is_open_again = one.status == item_status::open && !has_slide(told, one);
+        if (!(one.speaks || is_open_again) || one.is_replaced || one.status == item_status::waiting) continue;
         if (one.role == item_role::aside && !plan.objectives.empty()) continue;
         const std::string title = isolated(in.text(one.plan.title));
         if (has_slide(told, one)) {

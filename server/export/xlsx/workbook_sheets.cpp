@@ -97,7 +97,8 @@ void workbook::inside::write_decisions() {
         };
         const auto count = [&](std::uint64_t many) { value(on, row, column++, many); };
         const auto counted = [&](std::string_view member) {
-            value(on, row, column++, number_in(at(one.result, {"turnout", member})).value_or(0));
+            if (!one.is_unread) value(on, row, column, number_in(at(one.result, {"turnout", member})).value_or(0));
+            ++column;
         };
         const auto when = [&](const std::optional<step>& did) { moment(on, row, column++, did ? did->at : 0); };
         vote_number(on, row, one);
@@ -232,6 +233,8 @@ void workbook::inside::write_results() {
         text(on, row++, 0, method_name(in, one.plan));
         if (const std::string outcome = outcome_text(in, one); !outcome.empty())
             text(on, row++, 0, without_isolates(outcome), strong);
+        else if (one.is_unread)
+            text(on, row++, 0, in(words::is_open), strong);
         if (one.has_result()) {
             const lxw_row_t first = row;
             std::size_t columns = 0;

@@ -74,7 +74,7 @@ bin_grid grid_around(const rational& q1, const rational& q3, std::int64_t step) 
     return {width, (rounded_down(q1 / width) - 1) * width, (rounded_down(q3 / width) + 2) * width};
 }
 
-// Whether the total could reveal an answer, by the two rules that docs/ballot-privacy.md cites. Signs are ignored.
+// Whether the total could reveal an answer, by the two rules that docs/withheld-content.md cites. Signs are ignored.
 // The (n,k) rule: the two largest answers make up more than 85% of the total.
 // The (p,q) rule: the histogram gives all answers but one or two so closely that the total gives those to within 10%.
 bool is_sensitive_total(const answer_weights& weights, const bin_grid& grid, std::int64_t step) {
