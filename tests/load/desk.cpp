@@ -113,4 +113,6 @@ void open_vote(options& asked) {
     if (!facilitator.first_vote().at("revealed").get<bool>()) facilitator.act("reveal", asked.vote.item);
 }
 
+void close_vote(const options& asked) { desk(asked).act("close", asked.vote.item); }
+
 }  // namespace sawt::load

@@ -9,4 +9,7 @@ namespace sawt::load {
 // Fills in asked.vote. Throws std::runtime_error with what to do.
 void open_vote(options& asked);
 
+// Returns once the ballots are listed.
+void close_vote(const options& asked);
+
 }  // namespace sawt::load

@@ -97,7 +97,7 @@ options read_options(int argc, char** argv) {
         {"--churn-per-s", "C", &asked.churn_per_s, 100000, "phones leave and come back"},
         {"--cut", "", &asked.cut, 0, "at the end all vote, lose their connection, and come back from one address"},
         {"--check-log", "", &asked.check_log, 0,
-            "afterwards, whether each ballot is in the log once, where its receipt said"},
+            "afterwards, close the vote and check that the log has each ballot once, where its receipt said"},
         {"--messages-per-10s", "N", &asked.messages_per_10s, 1000000,
             "that the server takes from one client; then another goes on (200; 0: any number)"},
         {"--gather-us", "N", &asked.gather_us, 10000,

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { ballotCode } from '../../support/codes.mjs';
 import { compareBuilds, failuresOf } from './comparison.mjs';
 import { checkLog, LostBallots } from './losses.mjs';
 import { judgeRatios } from './regression.mjs';
@@ -72,5 +73,21 @@ test('the log must hold each acknowledged ballot once, unchanged and at its entr
     moved = { ...line, entry: 3 };
   checkLog([receipt], [{ type: 'open', entry: 1 }, line]);
   for (const log of [[], [moved], [line, moved], [{ ...line, ballot: { choice: 'y' } }]])
+    assert.throws(() => checkLog([receipt], log), LostBallots);
+});
+
+test('a sealed ballot must be at its entry, and listed unchanged under its code', () => {
+  const receipt = { id: 'a', entry: 2, ballot: { choice: 'x' } },
+    sealed = { type: 'sealed', entry: 2 },
+    opened = { type: 'opened', entry: 4, code: ballotCode('a'), ballot: receipt.ballot };
+  checkLog([receipt], [sealed, opened]);
+  for (const log of [
+    [sealed],
+    [opened],
+    [{ ...sealed, entry: 3 }, opened],
+    [sealed, { ...sealed, entry: 3 }, opened],
+    [sealed, { ...opened, code: ballotCode('b') }],
+    [sealed, { ...opened, ballot: { choice: 'y' } }],
+  ])
     assert.throws(() => checkLog([receipt], log), LostBallots);
 });
