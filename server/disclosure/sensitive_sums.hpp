@@ -1,5 +1,5 @@
 // Keeps a number question's total and mean from the room and the public when its count has marked them as sensitive.
-// docs/ballot-privacy.md has the rule. Pure functions.
+// docs/withheld-content.md has the rule. Pure functions.
 #pragma once
 
 #include "server/disclosure/audience.hpp"

@@ -30,7 +30,8 @@ group_sizes later_visitors(const workshop& state) {
     entry_number end = state.last_audience_entry();
     bool has_result = false;
     for (const auto& [vote, round] : all_rounds(state)) {
-        if (round->status == item_status::open) return visitors;
+        // A list is written in many steps, and each would otherwise visit every participant.
+        if (round->status == item_status::open || round->is_opening()) return visitors;
         if (counts(*round) || round->has_ballots()) end = std::max(end, round->closed);
         has_result = has_result || counts(*round);
     }

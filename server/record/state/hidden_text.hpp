@@ -1,5 +1,5 @@
 // Decides which titles and options quote something that the facilitator has hidden. The state machine puts placeholders
-// in their place, so no output needs a rule of its own. docs/ballot-privacy.md states the rule. Pure; one owner.
+// in their place, so no output needs a rule of its own. docs/withheld-content.md states the rule. Pure; one owner.
 #pragma once
 
 #include <sawt/workshop.hpp>
