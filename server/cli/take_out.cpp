@@ -3,6 +3,7 @@
 #include "server/cli/kept_keys.hpp"
 #include "server/cli/kept_log.hpp"
 
+#include "server/downloads/log_replay.hpp"
 #include "server/downloads/transfer_notes.hpp"
 #include "server/hall/workshop_index.hpp"
 #include "server/export/image_type.hpp"
@@ -26,7 +27,18 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// All of it, also what a download would hold back while a secret vote is open: there is no later here.
+// The id of an anonymous vote whose ballots only its key can read; "" for none. Replaying a quarantined workshop could
+// crash, and such a vote in it cannot be closed anyway.
+std::string unlisted_vote(const log::event_log& from, const take_out_options& with) {
+    exporting::chronicle replayed;
+    if (left_out_in(with.data).contains(with.code) || hall::replay_all(from, with.code, replayed)) return {};
+    for (const auto& it : replayed.state().items())
+        for (const vote_round& round : it->rounds)
+            if (it->plan.ballots == secrecy::pseudonymous && round.is_unread() && !round.sealed.empty())
+                return it->plan.id;
+    return {};
+}
+
 boost::system::error_code write_whole_log(
     const log::event_log& from, const std::string& code, const std::optional<key_seed>& key, platform::file to) {
     log_seal end;
@@ -98,6 +110,9 @@ int take_out(const take_out_options& with) {
     const std::string image_folder = with.to + ".images";
     if (!images->empty() && fs::exists(fs::symlink_status(image_folder, failed)))
         return fail(2, image_folder + " already exists: choose a new file name");
+    if (const std::string vote = unlisted_vote(from, with); !vote.empty())
+        return fail(2,
+            "nothing was deleted, because the ballots of the open vote \"" + vote + "\" would be lost: close it first");
     if (!is_meant(with))
         return fail(2,
             "nothing was deleted; to delete workshop " + with.code + " from " + place_of(with) +

@@ -8,6 +8,7 @@ import { connect, Facilitator } from '../support/client.mjs';
 import { ballotCode } from '../support/codes.mjs';
 import { admin, create, outcome } from '../support/http.mjs';
 import { assertRecountAgrees, lastRound } from '../support/piles.mjs';
+import { runAsync } from '../support/program.mjs';
 import { membersOf } from './archives.mjs';
 import { emptyServer, logOf, open, save, workshopAt } from './workshops.mjs';
 
@@ -121,4 +122,21 @@ test('no file has the key of a secret round, whether it is open, withheld or lis
   for (const choice of 'abab') ballots.push(await cast(workshop, 'secret', choice));
   await assertClosesWith(workshop, 'secret', ballots);
   assert.deepEqual(keysIn(await save(ready, code)), ['first/1']);
+});
+
+test('take-out destroys no key whose ballots are still to be listed', async (t) => {
+  const server = await emptyServer(t),
+    workshop = await create(server.ready, agenda),
+    { code } = workshop;
+  await run(workshop, 'first', 'open');
+  const ballots = [await cast(workshop, 'first', 'a')];
+  await server.end('SIGTERM');
+  const takeOut = () =>
+    runAsync(['take-out', code, '--data', server.data, '-o', `${server.data}.jsonl`, '--again', code]);
+  assert.match((await takeOut()).stderr, /nothing was deleted.*"first"/);
+
+  const again = await emptyServer(t, server.data);
+  await assertClosesWith(await workshopAt(again.ready, code), 'first', ballots);
+  await again.end('SIGTERM');
+  assert.equal((await takeOut()).code, 0);
 });
