@@ -94,8 +94,6 @@ inEachEngine(
       await desk.sees('the console offers to vote again', () => !!document.querySelector('[data-act="late-again"]'));
       assert.equal(await desk.page.eval(() => !!document.querySelector('[data-act="late-sure"]')), false);
       await desk.click('[data-act="late-again"]');
-      await desk.click('[data-act="again-test"]');
-      await desk.click('[data-act="round-sure"]');
       await desk.seesStatus('waiting');
       const commands = recount(await running.log('jsonl')).entries.filter(({ type }) =>
         ['lock', 'exclude', 'void'].includes(type),
@@ -107,6 +105,7 @@ inEachEngine(
           ['void', false],
         ],
       );
+      assert.match(commands[1].text.en, /locked out/);
     });
 
     test('stays locked when the server is started anew, and lets in who was there', async (t) => {

@@ -6,7 +6,8 @@ import { hasAnonymousBallots } from '../../shared/secrecy.js';
 import { useDesk } from '../components/context.js';
 import { ConfirmDialog, showDialog } from '../components/dialog.jsx';
 import { Checkbox, SelectField } from '../components/fields.jsx';
-import { voteAgainChoices } from '../present/vote_again.js';
+import { stockReason } from '../present/annul_round.js';
+import { repeatCommand, voteAgainChoices } from '../present/vote_again.js';
 import { askOrThrow } from '../state/ask.js';
 import { roundOf, viewedRound } from '../state/ui.js';
 
@@ -43,7 +44,8 @@ function LatecomersDialog({ item, round, moments }) {
   }
   async function lockAndVoteAgain() {
     await askOrThrow(desk, { do: 'lock', since });
-    setTimeout(desk.dialogs.round, 0, desk.state.items[item.id]);
+    await askOrThrow(desk, repeatCommand(item, stockReason(desk, 'repeated_for_lock_out')));
+    desk.change({ round: null });
   }
   const can_lock_out = is_anonymous && moments.length > 0,
     can_exclude = !is_anonymous && moments.length > 0;
@@ -59,7 +61,7 @@ function LatecomersDialog({ item, round, moments }) {
         },
         (was_refused || can_lock_out) && { act: 'late-lock', label: t('late_only_lock'), run: lock },
         can_lock_out &&
-          voteAgainChoices(desk.state, item).length > 0 && {
+          voteAgainChoices(desk.state, item).includes('test') && {
             act: 'late-again',
             label: t('lock_out_again'),
             tone: 'act',

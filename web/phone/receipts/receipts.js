@@ -169,7 +169,7 @@ function createCard(i18n) {
       setShown(lost_change, has_lost_change && fate.is === 'counts');
       setText(official, i18n.t('proof_official_round', { n: known?.stands ?? 0 }));
       setShown(official, !!known?.stands && known.stands !== its_round);
-      receipt.update(i18n, code);
+      receipt.update(i18n, outcome?.code ?? code); // the one that the vote log has
       check.update(i18n, known && checkOf(known, its_round), !known || showsCheckCode(known));
       setText(summary, i18n.t('proof_details'));
       setShown(more, !!outcome && name !== 'unasked');
