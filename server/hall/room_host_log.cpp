@@ -10,6 +10,14 @@
 
 namespace sawt::hall {
 
+namespace {
+
+void report_unsaved(const std::string& code, const boost::system::error_code& why) {
+    spdlog::error("{}", log::sentence("workshop " + code + " cannot be saved and is not accepting votes", why));
+}
+
+}  // namespace
+
 void room_host::append(log::proposal what) { batch_.push_back(std::move(what)); }
 
 // One batch of a room is with the log at a time; what comes meanwhile is the next one.
@@ -45,9 +53,7 @@ void room_host::answered(boost::system::result<std::vector<log::placed>> places)
     } else {
         // Once, and before anybody is refused; phones send what was refused again by themselves, so this may come many
         // times a second.
-        if (!std::exchange(has_failed_, true) && shared_ == nullptr)
-            spdlog::error("{}",
-                log::sentence("workshop " + code_ + " cannot be saved and is not accepting votes", places.error()));
+        if (!std::exchange(has_failed_, true) && shared_ == nullptr) report_unsaved(code_, places.error());
         batch_.clear();
         room_.not_saved(now_ms(), places.error() == boost::system::errc::no_space_on_device);
     }
@@ -73,8 +79,12 @@ void room_host::keep_key(const core::round_id& of, const std::optional<core::sea
         [of, change = key ? &core::with_round_key : &core::without_round_key,
             which = key ? *key : room_.round_keys().at(of)](
             const std::string& secrets) { return change(secrets, of, which); },
-        [self = shared_from_this(), of](boost::system::result<void> done) {
-            self->at_home([of, done = done.has_value()](room_host& home) { home.room_.key_kept(of, done, now_ms()); });
+        [self = shared_from_this(), of, is_new = key.has_value()](boost::system::result<void> done) {
+            self->at_home([of, is_new, done](room_host& home) {
+                if (!done && is_new && !std::exchange(home.has_failed_, true) && home.shared_ == nullptr)
+                    report_unsaved(home.code_, done.error());
+                home.room_.key_kept(of, done.has_value(), now_ms());
+            });
         });
 }
 

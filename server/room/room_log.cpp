@@ -64,7 +64,8 @@ void room::not_saved(std::int64_t now_ms, bool is_disk_full) {
 
 void room::key_kept(const core::round_id& of, bool done, std::int64_t now_ms) {
     if (!secrets_.key_kept(of, done, now_ms)) return;
-    if (done) log_.answered();
+    log_.answered();
+    if (!done) log_.failed(now_ms);
     note_saving(now_ms);
     take_deferred(now_ms);
 }

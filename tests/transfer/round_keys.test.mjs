@@ -125,18 +125,18 @@ test('no file has the key of a secret round, whether it is open, withheld or lis
 });
 
 test('take-out destroys no key whose ballots are still to be listed', async (t) => {
-  const server = await emptyServer(t),
-    workshop = await create(server.ready, agenda),
+  const first = await emptyServer(t),
+    workshop = await create(first.ready, agenda),
     { code } = workshop;
   await run(workshop, 'first', 'open');
   const ballots = [await cast(workshop, 'first', 'a')];
-  await server.end('SIGTERM');
+  await first.server.end('SIGTERM');
   const takeOut = () =>
-    runAsync(['take-out', code, '--data', server.data, '-o', `${server.data}.jsonl`, '--again', code]);
+    runAsync(['take-out', code, '--data', first.data, '-o', `${first.data}.jsonl`, '--again', code]);
   assert.match((await takeOut()).stderr, /nothing was deleted.*"first"/);
 
-  const again = await emptyServer(t, server.data);
+  const again = await emptyServer(t, first.data);
   await assertClosesWith(await workshopAt(again.ready, code), 'first', ballots);
-  await again.end('SIGTERM');
+  await again.server.end('SIGTERM');
   assert.equal((await takeOut()).code, 0);
 });
