@@ -138,6 +138,7 @@ inEachEngine(
       for (const { page } of [desk, stage]) assert.equal(await page.eval(() => document.body.translate), false);
 
       await desk.presses('open');
+      await desk.seesStatus('open');
       await castAll(people, { o1: 3, o2: 2 });
       await showsQuestionOnce('results');
       await desk.closes();
