@@ -82,9 +82,11 @@ async function aRoomThatFails(server) {
   assert.equal(run.cut.all_came_back, true);
   assert.equal(run.cut.ballots, 0.7 * phones, 'all who read voted when the network failed');
   // Had each stalled phone a queue of its own, it would hold 18 MB of tallies.
+  // The room itself keeps each voter's sealed ballot, which is padded to 11 KB for these options.
   // ThreadSanitizer's shadow memory has no such bound.
+  const grown_kb = run.server.own_kb_grown_while_measured;
   if (!process.env.SAWT_SANITIZE?.includes('thread'))
-    assert.ok(run.server.own_kb_grown_while_measured < 8192, `grew by ${run.server.own_kb_grown_while_measured} KB`);
+    assert.ok(grown_kb < 8192 + 11 * phones, `grew by ${grown_kb} KB`);
 }
 
 async function votersInAHurry(server) {
