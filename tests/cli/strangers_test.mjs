@@ -124,6 +124,7 @@ test('a connection has the limit of a socket however many voters it makes up, un
 test('a title is no formula over a chart, nor behind blanks in a table', async () => {
   await desk.act('amend', { item: 'one', text: '=[1]Other!A1; =6*7' });
   assert.equal(await statusOf(`${at}/cast?${long}`, token, ballot('a')), 200);
+  await desk.act('close', { item: 'one' });
   assert.ok((await running.log('csv')).includes("A1;' =6*7"));
   const parts = unzipped(Buffer.from((await bytes(running, 'log.xlsx')).body));
   assert.match(parts.get('xl/charts/chart1.xml').toString(), /<a:t> =\[1\]Other/);
