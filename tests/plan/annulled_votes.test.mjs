@@ -179,3 +179,20 @@ test('Clear my test is offered only for one or two ballots from at most two phon
     assert.equal(!!body.querySelector('[data-act="clear-test"]'), is_offered, String([phones, ballots, hands]));
   }
 });
+
+test('the history gives no outcome for secret ballots that were never decrypted', async (t) => {
+  const secret = { secrecy: 'secret', results: 'hidden' },
+    day = await openWorkshop(
+      t,
+      [motion('annulled', 'Adopt the budget', secret), motion('few', 'Adopt the plan', secret)],
+      times(8, {}),
+    );
+  await day.vote('annulled', times(6, YES));
+  await day.act('void', { item: 'annulled', text: 'A guest voted' });
+  await day.vote('few', times(2, YES));
+  for (const command of ['close', 'reveal', 'open', 'close']) await day.act(command, { item: 'few' });
+  const report = plain(htmlText(String(await day.file('report.html?lang=en'))));
+  assert.match(report, /A guest voted/);
+  assert.match(report, /and then reopened/);
+  assert.doesNotMatch(report, /motion (is|was|had) (not|been rejected)/);
+});

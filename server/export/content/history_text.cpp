@@ -43,6 +43,7 @@ std::string quoted_options(const voice& in, const decision& of, const std::vecto
 
 // Without counts: two counts that differ by one ballot would give that ballot away.
 std::string outcome_sentences(const voice& in, const decision& of, const verdict& decided, const outcome_words& say) {
+    if (decided.is == verdict::kind::withheld) return {};  // nobody knows what its ballots say
     if (!of.plan.in_favour.empty())
         return std::string(in(decided.adopts(of.plan.in_favour) ? say.approved : say.not_approved));
     const bool elects = of.role == item_role::election;
@@ -231,7 +232,7 @@ std::vector<history_line> history_of(const voice& in, const minutes& told) {
     for (auto line = lines.rbegin(); line != lines.rend(); ++line) {
         const decision& vote = *line->vote;
         const bool has_outcome = vote.status == item_status::closed && decides(vote.plan) &&
-            !vote.plan.options.empty() && !vote.plan.runoff_of && !vote.is_replaced;
+            !vote.plan.options.empty() && !vote.plan.runoff_of && !vote.is_replaced && !vote.is_void();
         if (has_outcome && concluded.insert(&vote).second)
             line->outcome = outcome_sentences(in, vote, vote.decided, present_outcome);
     }
