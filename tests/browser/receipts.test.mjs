@@ -32,9 +32,16 @@ async function listOf(running, item) {
 const seesListed = (phone, { entry, code }) =>
   phone.sees(
     `the phone finds its ballot as entry ${entry}, under ${code}`,
-    (wanted) =>
-      [...document.querySelectorAll('main [data-verdict="found"][data-fate="counts"] .stamp')].some(({ textContent }) =>
-        wanted.every((part) => textContent.replace(/[\u2066-\u2069]/g, '').includes(part)),
+    ([place, wanted]) =>
+      [...document.querySelectorAll('main [data-verdict="found"][data-fate="counts"]')].some(
+        (card) =>
+          card.querySelector('[data-receipt]').textContent === wanted &&
+          [place, wanted].every((part) =>
+            card
+              .querySelector('.stamp')
+              .textContent.replace(/[\u2066-\u2069]/g, '')
+              .includes(part),
+          ),
       ),
     [`entry ${entry} of`, code],
   );
