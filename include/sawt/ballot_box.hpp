@@ -16,6 +16,9 @@ namespace sawt {
 struct group_weighting {
     enum class mode : std::uint8_t { multiplier, share } how = mode::multiplier;
     std::map<std::string, rational, std::less<>> weights;
+
+    // Weights of 1 change nothing.
+    bool has_effect() const;
 };
 
 struct turnout {

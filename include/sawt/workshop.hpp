@@ -116,11 +116,23 @@ struct ballot_list {
     // differently, because the total then needs their names.
     bool hides_merged = false;
 
+    // By closing entry: the groups that are never named on the ballots which that close was the first to list. Codes
+    // are the same in every list of a round, so anyone can tell which ballots those are.
+    std::map<entry_number, std::vector<std::string>> concealed;
+
+    // The concealed ballots of groups that are not merged. They count as ballots of no group.
+    people_by_group ungrouped;
+
     std::map<std::string, std::uint64_t, std::less<>> missing;  // the ballots still to come, by label
     std::string newest_code;
     std::vector<std::string> keys;  // into vote_round::ballots, by place; only if a later round is compared with this
 
+    bool is_concealed(const kept_ballot& sealed) const;
     std::string_view label_of(std::string_view group) const;
+    std::uint64_t ungrouped_total() const;
+
+    // Counts the voters of the ungrouped ballots where their ballots are counted.
+    void move_ungrouped(people_by_group& people) const;
 };
 
 struct vote_round {

@@ -95,8 +95,10 @@ std::shared_ptr<const sealed_copy> copy_sealed(const item_state& of, const vote_
     const round_id id{of.plan.id, round.number};
     sealed_copy copy{id, keys.at(id), round.list_close()};
     round.sealed.each([&](std::string_view voter, const kept_ballot& kept) {
-        if (!round.excluded.contains(voter))
-            copy.ballots.put(voter, {0, "", kept.ballot, round.list.label_of(kept.group)});
+        if (round.excluded.contains(voter)) return;
+        const ballot_list& list = round.list;
+        copy.ballots.put(
+            voter, {0, "", kept.ballot, list.is_concealed(kept) ? merged_groups_label : list.label_of(kept.group)});
     });
     const vote_round* previous = round.shifts ? of.round(round.number - 1) : nullptr;
     if (previous != nullptr && !previous->is_final && keys.contains({of.plan.id, previous->number}))

@@ -227,12 +227,16 @@ json group_view(const workshop& of, const item_state& it, const attendance& coul
 
 json groups_view(
     const workshop& of, const item_state& it, const vote_round& round, const std::vector<group_outcome>& groups) {
-    const attendance could = of.could_vote(it, round);
+    attendance could = of.could_vote(it, round);
     const terms_limit of_each =
         round.status == item_status::open ? terms_limit{.bytes = groups_bytes_while_open / groups.size()} : on_phones;
     // This view is cached until the next ballot, so the totals of an open round would go out of date.
     people_by_group people =
         round.status == item_status::closed ? attendance_by_group(of, it, round) : people_by_group{};
+    if (round.status == item_status::closed) {
+        round.list.move_ungrouped(could.by_group);
+        round.list.move_ungrouped(people);
+    }
     json all = json::array();
     for (const group_outcome& group : groups) {
         all.push_back(group_view(of, it, could, group, of_each));
@@ -256,10 +260,7 @@ std::string explanation_parts(const std::string& explained, bool of_groups) {
 // With weights, people and points together would tell the groups' ballots apart.
 bool has_supporters(const item& vote, const vote_round& round) {
     const ballot_form form = traits_of(vote.method)->ballot;
-    const auto& weights = vote.weighting.weights;
-    const bool has_weights = vote.weighting.how == group_weighting::mode::share ||
-        std::any_of(weights.begin(), weights.end(), [](const auto& one) { return one.second != 1; });
-    return (form == ballot_form::dots || form == ballot_form::points) && !has_weights &&
+    return (form == ballot_form::dots || form == ballot_form::points) && !vote.weighting.has_effect() &&
         round.status == item_status::closed && !round.is_opening() && !round.ballots.empty();
 }
 

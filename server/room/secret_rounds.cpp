@@ -8,7 +8,7 @@ namespace sawt::room {
 
 namespace {
 
-constexpr std::size_t opened_at_once = 2000;  // chosen: on the disk in some milliseconds, beside what else comes
+constexpr std::size_t opened_at_once = 500;  // other workshops of this thread wait a few milliseconds for so many
 constexpr std::int64_t try_again_ms = 1000;
 
 // The command that closed it may have added a waiting round after it.

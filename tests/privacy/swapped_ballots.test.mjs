@@ -26,6 +26,7 @@ const SWAPS = {
   latecomer: [LAST, first('makers')],
   last: [LAST, first('makers') + 1],
   others: [first('shops'), first('banks')],
+  reopened: [LAST, first('tanners')], // they are the only ones to vote after the reopening
 };
 /** The results by group show this swap, and so must the comparison. */
 const CONTROL = [first('makers'), first('tanners')];
@@ -90,7 +91,9 @@ test('two voters of one listed group can swap their ballots, and no download sho
   async function vote(item, [one, other]) {
     await act('open', item);
     rounds.push({ item, round: 1 });
-    for (const voter of VOTERS.keys()) {
+    const late = item === 'reopened' ? [one, other] : [];
+    for (const voter of [...[...VOTERS.keys()].filter((each) => !late.includes(each)), ...late]) {
+      if (voter === late[0]) for (const command of ['close', 'open']) await act(command, item);
       if (!phones[0][voter]) await join(voter);
       const swapped = { [one]: other, [other]: one }[voter] ?? voter;
       await send(({ index }) => [phones[index][voter], castOf(item, index === 0 ? voter : swapped)]);

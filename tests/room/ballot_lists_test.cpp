@@ -89,6 +89,55 @@ TEST_CASE("a small group keeps its company when the vote is held again") {
     CHECK(day.listed() == group_ballots{{"i", 6}, {"others", 8}});
 }
 
+TEST_CASE("a second list names a group only on ballots that could belong to several of its voters") {
+    struct reopening {
+        group_ballots early, late, listed, shown;
+        int ungrouped;
+    };
+    const auto [early, late, listed, shown, ungrouped] = GENERATE(values<reopening>({
+        // The late ballots of g and h join the small groups.
+        {{{"g", 6}, {"h", 7}, {"i", 8}, {"j", 2}, {"", 3}}, {{"g", 1}, {"h", 2}, {"i", 3}},
+            {{"g", 6}, {"h", 7}, {"i", 11}, {"others", 8}}, {{"g", 6}, {"h", 7}, {"i", 11}, {"others", 8}}, 3},
+        // Without small groups, they are too few for a result of their own.
+        {{{"g", 10}, {"h", 10}, {"i", 10}}, {{"g", 1}, {"h", 2}, {"i", 3}}, {{"h", 10}, {"i", 13}, {"others", 13}},
+            {{"h", 10}, {"i", 13}, {"others", 13}}, 2},
+        // Latecomers of one group have nobody to hide among, so the result by group stays whole.
+        {{{"g", 6}, {"h", 7}}, {{"g", 2}}, {{"g", 8}, {"h", 7}}, {{"g", 8}, {"h", 7}}, 0},
+        // Voting was closed by mistake, and the first list had no groups.
+        {{{"g", 1}, {"h", 2}, {"i", 1}, {"j", 1}}, {{"g", 5}, {"h", 6}, {"i", 7}, {"j", 8}},
+            {{"g", 5}, {"h", 6}, {"i", 7}, {"j", 8}, {"others", 5}},
+            {{"g", 5}, {"h", 6}, {"i", 7}, {"j", 8}, {"none", 5}}, 5},
+        // Each group has three ballots on both sides of the reopening.
+        {{{"g", 3}, {"h", 4}}, {{"g", 3}, {"h", 3}}, {{"g", 6}, {"h", 7}}, {{"g", 6}, {"h", 7}}, 0},
+        {{{"g", 2}, {"h", 3}, {"i", 5}}, {}, {{"i", 5}, {"others", 5}}, {{"i", 5}, {"others", 5}}, 0},
+    }));
+    listed_vote day;
+    day.add_voters(early);
+    day.step("close");
+    day.step("open");
+    day.add_voters(late, "b");
+    // A third list must not name what the second concealed.
+    for (const char* next : {"open", "reveal"}) {
+        day.step("close");
+        CHECK(day.listed() == listed);
+        CHECK(day.shown() == shown);
+        CHECK(std::cmp_equal(day.round().list.ungrouped_total(), ungrouped));
+        const json result = day.result();
+        for (const json& group : result["groups"]) CHECK(group["voters"] == group["ballots"]);
+        day.step(next);
+    }
+}
+
+TEST_CASE("late ballots keep their groups and weights in a weighted vote") {
+    listed_vote day(json{{"params", {{"group_weights", {{"g", 3}}}}}});
+    day.add_voters({{"g", 5}, {"h", 5}});
+    day.step("close");
+    day.step("open");
+    day.add_voters({{"g", 1}, {"h", 1}}, "b");
+    day.step("close");
+    CHECK(day.result()["result"]["scores"] == json{{"a", 20}, {"b", 4}});
+}
+
 TEST_CASE("a higher limit merges more of a listed round's groups") {
     listed_vote day;
     day.add_voters({{"g", 1}, {"h", 5}, {"i", 6}, {"j", 9}});
@@ -187,7 +236,7 @@ TEST_CASE("a long list is decrypted on another thread, and commands wait for it"
             waiting = {std::move(work), std::move(then)};
         }
     } day;
-    for (int i = 1; i <= 2001; ++i) {
+    for (int i = 1; i <= 501; ++i) {
         const member_id who = day.joins(json{{"type", "hello"}, {"role", "voter"}, {"token", phone_secret(i)}}.dump());
         day.says(who, R"({"type":"cast","id":"the-same-id","item":"v","round":1,"ballot":{"choice":"a"}})");
         day.hall.leave(who);
@@ -201,7 +250,7 @@ TEST_CASE("a long list is decrypted on another thread, and commands wait for it"
     for (const auto& step : std::exchange(day.waiting, {})) step();
     day.flush();
     CHECK(last_answer(day, day.desk, "open-again")["type"] == "receipt");
-    CHECK(day.result()["result"]["scores"]["a"] == 2001);
+    CHECK(day.result()["result"]["scores"]["a"] == 501);
 }
 
 TEST_CASE("a node shows only the turnout until it has the round's key, and then the same chart") {

@@ -1,9 +1,9 @@
 // The list of `opened` entries that follows each close of a sealed round: how many it has, and of which groups. Pure.
 
-import { addTo, votersByGroup } from './attendance.js';
+import { addTo } from './attendance.js';
 import { validCards } from './cards.js';
 import { winnersByCount } from './decision.js';
-import { mergedAtClose, weighDifferently } from './groups.js';
+import { decideGroups } from './list_groups.js';
 import { SEALED_ANONYMOUS_FORMAT } from './log_format.js';
 import { ballotsOf, handsOf, rulesIn } from './round.js';
 import { forgetCount, isOpening } from './sealed.js';
@@ -43,12 +43,8 @@ function prepareSecretList(context, item, round, is_annulled) {
 
 /** @param {Context} context @param {Item} item @param {Round} round */
 function prepareAnonymousList(context, item, round) {
-  const merged = mergedAtClose(context, item, round),
-    renamed = weighDifferently(item, merged) ? [] : merged;
-  round.merged_groups = merged;
   round.to_open = ballotsOf(round) - handsOf(round);
-  round.to_list = new Map();
-  for (const [group, n] of votersByGroup(round)) addTo(round.to_list, renamed.includes(group) ? 'others' : group, n);
+  round.to_list = decideGroups(context, item, round);
 }
 
 /** @param {Context} context @param {Item} item @param {Round} round a sealed one, as it closes @param {boolean} is_annulled by the closing entry */

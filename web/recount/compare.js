@@ -4,9 +4,10 @@ import { officialRound } from './commands.js';
 import { mismatches } from './differences.js';
 import { METHODS } from '../shared/question_types.js';
 import { termHash } from '../shared/term_of.js';
+import { peopleOfGroups } from './list_groups.js';
 import { decimalsFor, own } from './numbers.js';
 import { describeRound, votesOf } from './results.js';
-import { ballotsOf, total } from './round.js';
+import { ballotsOf } from './round.js';
 import { isHidden } from './sealed.js';
 
 /** @typedef {import('./replay.js').Item} Item */
@@ -235,7 +236,7 @@ function compareRound(item, round, mine, shown, check) {
     checkGroup('voters', group.voters, other.voters);
     const people = mine.status === 'closed' ? mine.attendance.groups : undefined;
     if (has_attendance)
-      checkGroup('attendance', people && total(listsOf([group])[0].map((id) => people.get(id) ?? 0)), other.of);
+      checkGroup('attendance', people && peopleOfGroups(round, people, listsOf([group])[0]), other.of);
     compareResult(round, group.result, other.result ?? {}, checkGroup);
     compareGroupFigures(item, group.figures, other.figures ?? [], checkGroup);
   }

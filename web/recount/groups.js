@@ -1,6 +1,6 @@
 // Which groups get a result of their own, and which are merged so that nobody can tell how a few people voted.
 
-import { addTo, ballotsByGroup, membersOf, votersByGroup } from './attendance.js';
+import { addTo, ballotsByGroup, membersOf } from './attendance.js';
 import { SEALED_ANONYMOUS_FORMAT } from './log_format.js';
 import { exact, own } from './numbers.js';
 import { handsOf, papersOf, total } from './round.js';
@@ -57,31 +57,22 @@ export function orderAtClose(context, item) {
 
 /**
  * Adds the smallest other group if the merged ones have some ballots, but too few.
- * @param {string[]} ids @param {string[]} small @param {(id: string) => number} ballotsOf @param {number} limit
- * @param {string[]} [preferred] @returns {string[]} in the order of `ids`
+ * @param {string[]} ids @param {string[]} small @param {(id: string) => number} ballotsOf
+ * @param {{limit: number, preferred?: string[], concealed?: number}} rule `concealed` ballots are merged in any case
+ * @returns {string[]} in the order of `ids`
  */
-function withNextSmallest(ids, small, ballotsOf, limit, preferred = []) {
-  const ballots = total(small.map(ballotsOf)),
+export function withNextSmallest(ids, small, ballotsOf, { limit, preferred = [], concealed = 0 }) {
+  const ballots = concealed + total(small.map(ballotsOf)),
     others = ids.filter((id) => !small.includes(id)).sort((a, b) => ballotsOf(a) - ballotsOf(b)),
     next = ballots > 0 && ballots < limit ? (others.find((id) => preferred.includes(id)) ?? others[0]) : undefined;
   return ids.filter((id) => small.includes(id) || id === next);
 }
 
-/** The groups that the list of a sealed anonymous round merges. @param {Context} context @param {Item} item @param {Round} round */
-export function mergedAtClose({ groups, limit }, item, round) {
-  if (groups.size === 0) return [];
-  const counts = votersByGroup(round),
-    ballotsOf = (/** @type {string} */ id) => counts.get(id) ?? 0,
-    ids = [...[...counts.keys()].filter((id) => !groups.has(id)).sort(), ...groups.keys()].filter(ballotsOf),
-    small = ids.filter((id) => ballotsOf(id) < limit);
-  return withNextSmallest(
-    ids,
-    small,
-    ballotsOf,
-    limit,
-    round.merged_groups ?? item.rounds[round.round - 2]?.merged_groups,
-  );
-}
+/** Weights of 1 change nothing, and working groups have none. @param {Item} item */
+export const isWeighted = ({ method, params }) =>
+  method !== 'sheets' &&
+  (params.group_mode === 'share' ||
+    Object.values(params.group_weights ?? {}).some((weight) => String(exact(weight)) !== '1'));
 
 /** Whether a ballot of one of these groups may count for more than one of another. @param {Item} item @param {string[]} ids */
 export function weighDifferently({ params }, ids) {
@@ -93,7 +84,7 @@ export function weighDifferently({ params }, ids) {
 function sealedGroupsToMerge({ limit }, { merged_groups = [] }, ids, ballotsOf) {
   if (limit <= 1) return [];
   const small = ids.filter((id) => merged_groups.includes(id) || ballotsOf(id) < limit);
-  return withNextSmallest(ids, small, ballotsOf, limit);
+  return withNextSmallest(ids, small, ballotsOf, { limit });
 }
 
 /** @param {Context} context @param {string[]} ids @param {(id: string) => number} ballotsOf @param {number} hands */

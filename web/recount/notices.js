@@ -4,9 +4,9 @@ import { HIDDEN_MARK } from './hidden_text.js';
 import { attendanceOf, turnoutBasis } from './attendance.js';
 import { officialRound } from './commands.js';
 import { decisionOf } from './decision.js';
+import { isWeighted } from './groups.js';
 import { mistypedIn } from './limits.js';
-import { exact } from './numbers.js';
-import { ballotsOf, countRound, handsOf, keptBallots, papersOf, rulesIn, spoiledIn } from './round.js';
+import { ballotsOf, countRound, handsOf, keptBallots, papersOf, rulesIn, spoiledIn, total } from './round.js';
 import { isUnseenByVoters, replacementsIn } from './wordings.js';
 
 /** @typedef {import('./replay.js').Context} Context */
@@ -24,12 +24,6 @@ const notice = (kind, values, option) => ({
   ...(DETAILS.includes(kind) && { details: true }),
   ...(option && { option }),
 });
-
-/** @param {Item} item */
-const isWeighted = ({ method, params }) =>
-  method !== 'sheets' &&
-  (params.group_mode === 'share' ||
-    Object.values(params.group_weights ?? {}).some((weight) => String(exact(weight)) !== '1'));
 
 /** Not if it led to a tie that was settled in favour of the earlier winners. @param {Item} item @param {Round} round */
 function hasReopeningDecided(item, round) {
@@ -125,6 +119,7 @@ function* allNotices(book, item, round) {
   if (is_closed) yield* turnoutNotices(context, item, round);
   if (round.correction && round.void === undefined) yield* correctionNotices(item, round.correction);
   yield* wordingNotices(context, item, round);
+  if (is_closed && round.ungrouped?.size) yield notice('ungrouped', { n: total(round.ungrouped.values()) });
   if (round.earlier_winners)
     yield notice(is_closed && hasReopeningDecided(item, round) ? 'reopening-decided' : 'reopened');
 }

@@ -7,11 +7,12 @@ import { officialRound } from './commands.js';
 import { decisionOf } from './decision.js';
 import { groupFigures, sheetOf } from './figures.js';
 import { shownGroups } from './groups.js';
+import { peopleOfGroups } from './list_groups.js';
 import { decides } from '../shared/question_types.js';
 import { withholdNumbers } from './histogram.js';
 import { noticesOf } from './notices.js';
 import { applyCategories, mergedIn } from './responses.js';
-import { ballotsOf, channelsOf, countRound, shiftOf, total } from './round.js';
+import { ballotsOf, channelsOf, countRound, shiftOf } from './round.js';
 import { isHidden, isUnread } from './sealed.js';
 import { topicsIn } from './topics.js';
 
@@ -45,7 +46,7 @@ function describeGroup(item, round, { id, groups, ballots }, present, limit) {
     id,
     merged: id === 'others' ? groups : undefined,
     ballots,
-    voters: total(groups.map((group) => present.get(group) ?? 0)),
+    voters: peopleOfGroups(round, present, groups),
     result,
     figures: groupFigures(item, result),
   };

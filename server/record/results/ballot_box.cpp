@@ -21,6 +21,10 @@ rational factor_of(const std::string& group, const rational& cast_weight, const 
 
 }  // namespace
 
+bool group_weighting::has_effect() const {
+    return how == mode::share || std::ranges::any_of(weights, [](const auto& one) { return one.second != 1; });
+}
+
 ballot_box::ballot_box(std::shared_ptr<const counting_rule> rule, group_weighting weighting, electorate entitled)
     : rule_(std::move(rule)), weighting_(std::move(weighting)), entitled_(std::move(entitled)) {}
 

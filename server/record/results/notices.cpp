@@ -114,6 +114,8 @@ public:
         if (is_closed()) add_turnout();
         add_corrected_attendance();
         add_wordings();
+        if (const std::uint64_t ballots = round_.list.ungrouped_total(); ballots > 0 && is_closed())
+            add(kinds::ungrouped, {{"n", ballots}});
         if (round_.was_reopened) add(has_reopening_decided() ? kinds::reopening_decided : kinds::reopened);
         if (reader_ == notice_audience::documents && official == &round_) add_from_count(count_of(it_, round_));
         std::stable_partition(
@@ -128,13 +130,8 @@ private:
 
     bool is_closed() const { return round_.status == item_status::closed; }
 
-    // Working groups have no weights, and weights of 1 change nothing.
-    bool is_weighted() const {
-        const auto& weights = vote_.weighting.weights;
-        return !is_by_tables(vote_) &&
-            (vote_.weighting.how == group_weighting::mode::share ||
-                std::any_of(weights.begin(), weights.end(), [](const auto& one) { return one.second != 1; }));
-    }
+    // Working groups have no weights.
+    bool is_weighted() const { return !is_by_tables(vote_) && vote_.weighting.has_effect(); }
 
     // The verdict ignores an annulment of the round.
     held_vote count_of(const item_state& vote, const vote_round& round) const {

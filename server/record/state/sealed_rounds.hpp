@@ -21,6 +21,9 @@ refusal refuse_reopening_without_key();
 // For the latest round, if it is closed.
 std::optional<refusal> check_reopening(const item_state& it);
 
+// Starts the list of an anonymous round that has just closed, and decides which group each ballot gets in it.
+void decide_groups(const agenda& plan, item_state& it);
+
 // Takes a closed round's list out of its count. The next close lists every ballot again.
 void discard_list(const item& vote, vote_round& round);
 

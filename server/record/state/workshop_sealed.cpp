@@ -32,62 +32,7 @@ bool has_everyone_voted(const workshop& state, const vote_round& round, std::uin
         round.ballots_told() >= present.total;
 }
 
-// The groups with ballots. One that the agenda does not have, such as "no group", comes first: a result names such a
-// group only if ballots are counted for it.
-std::vector<std::string> voting_groups(const agenda& plan, const vote_round& round) {
-    std::vector<std::string> groups;
-    for (const auto& [group, ballots] : round.voted)
-        if (ballots > 0 && !plan.has_group(group)) groups.push_back(group);
-    for (const stakeholder_group& group : plan.groups)
-        if (const auto found = round.voted.find(group.id); found != round.voted.end() && found->second > 0)
-            groups.push_back(group.id);
-    return groups;
-}
-
-// Small groups keep the company that they had in the vote's last list, or subtracting the two would isolate them.
-std::vector<std::string> groups_to_merge(const agenda& plan, const item_state& it) {
-    const vote_round& round = it.now();
-    const vote_round* last = round.list.merged ? &round : it.round(round.number - 1);
-    const auto earlier =
-        last == nullptr ? std::vector<std::string>{} : last->list.merged.value_or(std::vector<std::string>{});
-    const std::vector<std::string> groups =
-        plan.groups.empty() ? std::vector<std::string>{} : voting_groups(plan, round);
-    std::vector<group_size> sizes;
-    sizes.reserve(groups.size());
-    for (const std::string& group : groups)
-        sizes.push_back({round.voted.at(group), false, std::ranges::count(earlier, group) > 0});
-    merge_small_groups(sizes, plan.rules.group_limit);
-    std::vector<std::string> merged;
-    for (std::size_t i = 0; i < groups.size(); ++i)
-        if (sizes[i].is_merged) merged.push_back(groups[i]);
-    return merged;
-}
-
-bool weigh_the_same(const group_weighting& weighting, const std::vector<std::string>& groups) {
-    if (weighting.how == group_weighting::mode::share) return groups.size() <= 1;
-    const auto weight_of = [&](const std::string& group) {
-        const auto found = weighting.weights.find(group);
-        return found == weighting.weights.end() ? rational(1) : found->second;
-    };
-    return std::ranges::all_of(
-        groups, [&](const std::string& one) { return weight_of(one) == weight_of(groups.front()); });
-}
-
-void decide_groups(const agenda& plan, item_state& it) {
-    vote_round& round = it.now();
-    std::vector<std::string> merged = groups_to_merge(plan, it);
-    round.list = {};
-    round.list.hides_merged = weigh_the_same(it.plan.weighting, merged);
-    round.list.merged = std::move(merged);
-    for (const auto& [group, ballots] : round.voted)
-        round.list.missing[std::string(round.list.label_of(group))] += ballots;
-}
-
 }  // namespace
-
-std::string_view ballot_list::label_of(std::string_view group) const {
-    return hides_merged && merged && std::ranges::count(*merged, group) > 0 ? merged_groups_label : group;
-}
 
 std::optional<refusal> workshop::objection_to(const ballot_sealed& cast) const {
     if (auto unfit = objection_to_round(cast.item, cast.round)) return unfit;

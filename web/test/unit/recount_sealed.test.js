@@ -147,6 +147,15 @@ test('a second list merges the same groups, although another is now smaller', ()
   assert.deepEqual([log.refused, log.groups], [[], ['a 4', 'others 6']]);
 });
 
+test('a second list does not name the groups of a few late ballots', () => {
+  const log = new Log().cast('aaabbbccc').close().list(3, 'a').list(3, 'b').list(3, 'c').open();
+  for (const group of 'abc') log.add('sealed', { voter: `late-${group}`, once: group, group, sealed: 'AAAA' });
+  log.close().list(3, 'a').list(3, 'b').list(3, 'c').list(3, 'others');
+  assert.deepEqual([log.refused, log.groups], [[], ['a 3', 'b 3', 'c 3', 'none 3']]);
+  assert.deepEqual(log.described.notices[0].message, { say: 'notice_ungrouped', n: 3 });
+  assert.deepEqual(log.open().close().list(4, 'a').refused, ['opened']);
+});
+
 test('a round is not reopened while it is listed, or after archiving', () => {
   const closed = () => new Log().cast('aaa').close();
   assert.deepEqual(closed().list(2, 'a').open().refused, ['open']);
