@@ -62,6 +62,8 @@ struct group_outcome {
     std::vector<std::string> groups;
     turnout cast;
     outcome result;
+
+    bool has_ungrouped_ballots() const;
 };
 
 class ballot_box {

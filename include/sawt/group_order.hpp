@@ -8,9 +8,13 @@
 #include <optional>
 #include <span>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace sawt {
+
+// Stands among the merged groups for the ballots that a reopened round does not count for their own. No id has a dot.
+inline constexpr std::string_view ungrouped_ballots = ".reopened";
 
 class group_order {
 public:

@@ -120,8 +120,8 @@ struct ballot_list {
     // are the same in every list of a round, so anyone can tell which ballots those are.
     std::map<entry_number, std::vector<std::string>> concealed;
 
-    // The concealed ballots of groups that are not merged. They count as ballots of no group.
-    people_by_group ungrouped;
+    // The concealed ballots of groups that are not merged. If there are any, `merged` ends with ungrouped_ballots.
+    std::uint64_t ungrouped = 0;
 
     std::map<std::string, std::uint64_t, std::less<>> missing;  // the ballots still to come, by label
     std::string newest_code;
@@ -129,10 +129,6 @@ struct ballot_list {
 
     bool is_concealed(const kept_ballot& sealed) const;
     std::string_view label_of(std::string_view group) const;
-    std::uint64_t ungrouped_total() const;
-
-    // Counts the voters of the ungrouped ballots where their ballots are counted.
-    void move_ungrouped(people_by_group& people) const;
 };
 
 struct vote_round {

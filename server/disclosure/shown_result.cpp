@@ -200,7 +200,8 @@ void tell_only(json& result, const std::set<std::string>& named) {
 }
 
 bool stands_for_small(const workshop& of, const group_outcome& group) {
-    return group.groups.size() > 1 || (group.cast.ballots > 0 && group.cast.ballots < of.plan().rules.group_limit);
+    return group.groups.size() > 1 || group.has_ungrouped_ballots() ||
+        (group.cast.ballots > 0 && group.cast.ballots < of.plan().rules.group_limit);
 }
 
 // Ballots of voters who chose no group stand as "none".
@@ -233,10 +234,8 @@ json groups_view(
     // This view is cached until the next ballot, so the totals of an open round would go out of date.
     people_by_group people =
         round.status == item_status::closed ? attendance_by_group(of, it, round) : people_by_group{};
-    if (round.status == item_status::closed) {
-        round.list.move_ungrouped(could.by_group);
-        round.list.move_ungrouped(people);
-    }
+    could.by_group.emplace(ungrouped_ballots, round.list.ungrouped);
+    if (!people.empty()) people.emplace(ungrouped_ballots, round.list.ungrouped);
     json all = json::array();
     for (const group_outcome& group : groups) {
         all.push_back(group_view(of, it, could, group, of_each));

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <chrono>
 
+#include <sawt/group_order.hpp>
 #include <sawt/reasons.hpp>
 
 namespace sawt::exporting {
@@ -128,6 +129,7 @@ std::string voice::clock_range(utc_seconds from, utc_seconds to) const {
 
 std::string group_name(const voice& in, const agenda& of, std::string_view id) {
     if (id == "others") return std::string(in(words::other_groups));
+    if (id == ungrouped_ballots) return std::string(in(words::ungrouped_ballots));
     if (id.empty() || id == "none") return std::string(in(words::no_group));
     const auto found = std::find_if(
         of.groups.begin(), of.groups.end(), [&](const stakeholder_group& group) { return group.id == id; });

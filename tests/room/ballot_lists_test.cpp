@@ -106,7 +106,7 @@ TEST_CASE("a second list names a group only on ballots that could belong to seve
         // Voting was closed by mistake, and the first list had no groups.
         {{{"g", 1}, {"h", 2}, {"i", 1}, {"j", 1}}, {{"g", 5}, {"h", 6}, {"i", 7}, {"j", 8}},
             {{"g", 5}, {"h", 6}, {"i", 7}, {"j", 8}, {"others", 5}},
-            {{"g", 5}, {"h", 6}, {"i", 7}, {"j", 8}, {"none", 5}}, 5},
+            {{"g", 5}, {"h", 6}, {"i", 7}, {"j", 8}, {"others", 5}}, 5},
         // Each group has three ballots on both sides of the reopening.
         {{{"g", 3}, {"h", 4}}, {{"g", 3}, {"h", 3}}, {{"g", 6}, {"h", 7}}, {{"g", 6}, {"h", 7}}, 0},
         {{{"g", 2}, {"h", 3}, {"i", 5}}, {}, {{"i", 5}, {"others", 5}}, {{"i", 5}, {"others", 5}}, 0},
@@ -121,9 +121,16 @@ TEST_CASE("a second list names a group only on ballots that could belong to seve
         day.step("close");
         CHECK(day.listed() == listed);
         CHECK(day.shown() == shown);
-        CHECK(std::cmp_equal(day.round().list.ungrouped_total(), ungrouped));
+        CHECK(std::cmp_equal(day.round().list.ungrouped, ungrouped));
         const json result = day.result();
-        for (const json& group : result["groups"]) CHECK(group["voters"] == group["ballots"]);
+        for (const json& group : result["groups"]) {
+            const auto people = [&](const group_ballots& voters) {
+                return voters.contains(group["id"]) ? voters.at(group["id"]) : 0;
+            };
+            CHECK(
+                group["of"] == (group.contains("merged") ? group["ballots"].get<int>() : people(early) + people(late)));
+        }
+        CHECK(result["explained"].contains("robust") == (ungrouped == 0));
         day.step(next);
     }
 }

@@ -1,8 +1,8 @@
 // The recount's workshop and tallies in the form in which the server sends them, so that the results page's cards can show them. Pure.
 
+import { peopleOfGroups } from '../recount/list_groups.js';
 import { expectedVote } from '../recount/compare_displayed.js';
 import { describeRound, votesOf } from '../recount/results.js';
-import { total } from '../recount/round.js';
 
 /** @typedef {import('../recount/replay.js').Recount} Recount */
 /** @typedef {import('../recount/replay.js').Item} Item */
@@ -47,7 +47,7 @@ function tallyOf(book, item, described) {
     for (const group of groups) {
       /** @type {string[]} */
       const ids = group.merged ?? [group.id === 'none' ? '' : group.id];
-      group.of = total(ids.map((id) => people.get(id) ?? 0));
+      group.of = peopleOfGroups(item.rounds[described.round - 1], people, ids);
     }
   return { item: item.id, entry: book.entries, ...described };
 }

@@ -1,5 +1,6 @@
 // The differences that a recount found, as sentences: of which vote, in what, and both values.
 
+import { SPECIAL_GROUP_NAMES } from '../shared/group_ids.js';
 import { methodName } from '../shared/rules.js';
 import { cellText, namesOf } from '../shared/sheet.js';
 
@@ -14,8 +15,8 @@ const CELLS = ['figure', 'headline', 'table'];
 
 /** @param {I18n} i18n @param {State} state @param {string} id */
 function groupName(i18n, state, id) {
-  if (id === 'others') return i18n.t('other_groups');
-  if (id === 'none' || id === '') return i18n.t('no_group');
+  const special = SPECIAL_GROUP_NAMES.get(id);
+  if (special) return i18n.t(special);
   return i18n.pick(state.workshop?.groups.find((group) => group.id === id)?.name ?? id).text;
 }
 

@@ -3,7 +3,7 @@
 import { addTo } from './attendance.js';
 import { validCards } from './cards.js';
 import { winnersByCount } from './decision.js';
-import { decideGroups } from './list_groups.js';
+import { countedGroup, decideGroups } from './list_groups.js';
 import { SEALED_ANONYMOUS_FORMAT } from './log_format.js';
 import { ballotsOf, handsOf, rulesIn } from './round.js';
 import { forgetCount, isOpening } from './sealed.js';
@@ -62,13 +62,9 @@ export function addToList(item, { round: number, n, code: name, ballot, group = 
   if (!isOpening(round) || n !== round.ballots.size + 1 || name < round.newest_code) return 'bad-message';
   if (close !== (item.secrecy === 'secret' ? undefined : round.closed) || !round.to_list?.get(group))
     return 'bad-message';
-  addTo(round.to_list, group, -1);
   round.newest_code = name;
-  round.ballots.set(String(n), {
-    ballot,
-    before,
-    group: group === 'others' ? (round.merged_groups?.[0] ?? '') : group,
-  });
+  round.ballots.set(String(n), { ballot, before, group: countedGroup(round, group) });
+  addTo(round.to_list, group, -1);
   forgetCount(round);
   if (isOpening(round)) return null;
   round.check = code();

@@ -1,5 +1,6 @@
 // Which groups get a result of their own, and which are merged so that nobody can tell how a few people voted.
 
+import { UNGROUPED_BALLOTS } from '../shared/group_ids.js';
 import { addTo, ballotsByGroup, membersOf } from './attendance.js';
 import { SEALED_ANONYMOUS_FORMAT } from './log_format.js';
 import { exact, own } from './numbers.js';
@@ -129,7 +130,7 @@ function nameGroups({ limit }, round, lists) {
   const counts = ballotsByGroup(round);
   return lists.map((groups) => {
     const ballots = total(groups.map((id) => counts.get(id) ?? 0)),
-      is_anonymous = groups.length > 1 || (ballots > 0 && ballots < limit);
+      is_anonymous = groups.length > 1 || groups[0] === UNGROUPED_BALLOTS || (ballots > 0 && ballots < limit);
     return { id: is_anonymous ? 'others' : groups[0] || 'none', groups, ballots };
   });
 }

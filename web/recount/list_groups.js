@@ -1,7 +1,9 @@
 // Which group the list of an anonymous round gives each ballot. Pure.
 
+import { UNGROUPED_BALLOTS } from '../shared/group_ids.js';
 import { addTo } from './attendance.js';
 import { isWeighted, weighDifferently, withNextSmallest } from './groups.js';
+import { total } from './round.js';
 
 /** @typedef {import('./replay.js').Context} Context */
 /** @typedef {import('./replay.js').Item} Item */
@@ -42,23 +44,21 @@ export function decideGroups(context, item, round) {
     ballot.was_listed = true;
     ballot.is_concealed = few.length > 1 && few.includes(ballot.group);
   }
-  const merged = groupsToMerge(context, ballots, context.limit, earlier),
-    ungrouped = ballots.filter(({ group, is_concealed }) => is_concealed && !merged.includes(group));
-  if (ungrouped.length > 0 && !merged.includes('')) merged.unshift('');
-  round.merged_groups = merged;
-  round.ungrouped = countByGroup(ungrouped.filter(({ group }) => group !== ''));
+  const merged = groupsToMerge(context, ballots, context.limit, earlier);
+  round.ungrouped = ballots.filter(({ group, is_concealed }) => is_concealed && !merged.includes(group)).length;
+  round.merged_groups = round.ungrouped > 0 ? [...merged, UNGROUPED_BALLOTS] : merged;
   const renamed = weighDifferently(item, merged) ? [] : merged;
   return countByGroup(
     ballots.map(({ group, is_concealed }) => ({ group: is_concealed || renamed.includes(group) ? 'others' : group })),
   );
 }
 
-/** The people of these groups, with the voters of ungrouped ballots among those of no group. @param {Round} round @param {Map<string, number>} people @param {string[]} groups */
-export function peopleOfGroups({ ungrouped }, people, groups) {
-  const moved = new Map(people);
-  for (const [group, ballots] of ungrouped ?? []) {
-    addTo(moved, group, -ballots);
-    addTo(moved, '', ballots);
-  }
-  return groups.reduce((sum, group) => sum + (moved.get(group) ?? 0), 0);
+/** The group for which the next listed ballot counts. @param {Round} round @param {string} label its `group` in the list */
+export function countedGroup({ merged_groups = [], to_list, ungrouped = 0 }, label) {
+  if (label !== 'others') return label;
+  return (to_list?.get(label) ?? 0) > ungrouped ? merged_groups[0] : UNGROUPED_BALLOTS;
 }
+
+/** @param {Round} round @param {Map<string, number>} people by group @param {string[]} groups that have one result */
+export const peopleOfGroups = ({ ungrouped = 0 }, people, groups) =>
+  total(groups.map((group) => (group === UNGROUPED_BALLOTS ? ungrouped : (people.get(group) ?? 0))));

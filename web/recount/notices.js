@@ -6,7 +6,7 @@ import { officialRound } from './commands.js';
 import { decisionOf } from './decision.js';
 import { isWeighted } from './groups.js';
 import { mistypedIn } from './limits.js';
-import { ballotsOf, countRound, handsOf, keptBallots, papersOf, rulesIn, spoiledIn, total } from './round.js';
+import { ballotsOf, countRound, handsOf, keptBallots, papersOf, rulesIn, spoiledIn } from './round.js';
 import { isUnseenByVoters, replacementsIn } from './wordings.js';
 
 /** @typedef {import('./replay.js').Context} Context */
@@ -119,7 +119,6 @@ function* allNotices(book, item, round) {
   if (is_closed) yield* turnoutNotices(context, item, round);
   if (round.correction && round.void === undefined) yield* correctionNotices(item, round.correction);
   yield* wordingNotices(context, item, round);
-  if (is_closed && round.ungrouped?.size) yield notice('ungrouped', { n: total(round.ungrouped.values()) });
   if (round.earlier_winners)
     yield notice(is_closed && hasReopeningDecided(item, round) ? 'reopening-decided' : 'reopened');
 }

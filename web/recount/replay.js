@@ -30,7 +30,7 @@ const NAME_BYTES_MAX = 320;
  * @property {string} newest_code of those that are
  * @property {Map<string, number>} [to_list] how many are still to be opened, by the `group` of their entries
  * @property {string[]} [merged_groups] at its last close, if it is sealed and anonymous
- * @property {Map<string, number>} [ungrouped] by their own group, the ballots that its last list counts for no group
+ * @property {number} [ungrouped] the concealed ballots of groups that its last list does not merge
  * @property {boolean} [is_final] it is sealed and its key is gone, so it cannot be reopened
  * @property {boolean} [was_annulled_unread] it is secret and was annulled while open, so none of its ballots is decrypted
  * @property {number} [withheld_under] the minimum that its secret ballots did not reach, so that none is decrypted

@@ -1,6 +1,7 @@
 // One result by stakeholder group, as a real table: options down, groups across, in each cell one figure and a small bar on
 // one scale for all. Numbers first, so that it can be read out, printed, and read without colours.
 
+import { SPECIAL_GROUP_NAMES } from './group_ids.js';
 import { el, keyed, setAttr, setShown, setText, setVar, setWords } from './dom.js';
 import { sampleSizeOf } from './histogram.js';
 import { arePlaces } from './outcome.js';
@@ -106,10 +107,10 @@ export function createGroupTable(i18n) {
  * @param {I18n} i18n @param {GroupTally} tally @param {import('./wire.js').Group[]} known
  */
 export function groupName(i18n, tally, known) {
-  const name = (/** @type {string} */ id) =>
-    id === '' || id === 'none'
-      ? i18n.t('no_group')
-      : i18n.pick(known.find((group) => group.id === id)?.name ?? id).text;
+  const name = (/** @type {string} */ id) => {
+    const special = SPECIAL_GROUP_NAMES.get(id);
+    return special ? i18n.t(special) : i18n.pick(known.find((group) => group.id === id)?.name ?? id).text;
+  };
   if (!tally.merged) return { name: name(tally.id), merged: '' };
   return { name: i18n.t('other_groups'), merged: tally.merged.map(name).join(i18n.t('and')) };
 }

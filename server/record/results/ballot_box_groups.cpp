@@ -5,6 +5,8 @@
 
 namespace sawt {
 
+bool group_outcome::has_ungrouped_ballots() const { return std::ranges::contains(groups, ungrouped_ballots); }
+
 std::optional<ballot_box::cut> ballot_box::cut_by_group(
     std::span<const std::string> all, const group_order& order) const {
     cut made{{all.begin(), all.end()}, {}};

@@ -43,7 +43,6 @@ inline constexpr kind
     retranslated        {"retranslated",        "notice_retranslated",        staff,     beside},
     cards_changed       {"cards-changed",       "notice_cards_changed",       staff,     beside},
     cut_off             {"cut-off",             "notice_cut_off",             staff,     beside},
-    ungrouped           {"ungrouped",           "notice_ungrouped",           staff,     beside},
     reopening_decided   {"reopening-decided",   "notice_reopening_decided",   staff,     beside},
     reopened            {"reopened",            "notice_reopened",            staff,     details},
     present_noted       {"present-noted",       "notice_present_noted",       staff,     details},

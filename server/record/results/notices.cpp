@@ -114,8 +114,6 @@ public:
         if (is_closed()) add_turnout();
         add_corrected_attendance();
         add_wordings();
-        if (const std::uint64_t ballots = round_.list.ungrouped_total(); ballots > 0 && is_closed())
-            add(kinds::ungrouped, {{"n", ballots}});
         if (round_.was_reopened) add(has_reopening_decided() ? kinds::reopening_decided : kinds::reopened);
         if (reader_ == notice_audience::documents && official == &round_) add_from_count(count_of(it_, round_));
         std::stable_partition(

@@ -92,6 +92,8 @@ round_result count_all(const votes_of_round& votes) {
     const auto several = std::count_if(result.groups.begin(), result.groups.end(),
         [](const group_outcome& group) { return group.cast.counted() > 0; });
     if (!votes.closed || several < 2) return result;
+    // Some groups lack ballots, so a claim about what they want or decide could be false.
+    if (std::ranges::any_of(result.groups, &group_outcome::has_ungrouped_ballots)) return result;
     result.swayed_by = swayed_by(votes, result);
     if (result.total.terms.empty()) result.with_equal_voices = with_equal_voices(votes, result);
     return result;

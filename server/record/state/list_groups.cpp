@@ -78,8 +78,9 @@ bool weigh_the_same(const group_weighting& weighting, const group_list& groups) 
         groups, [&](const std::string& one) { return weight_of(one) == weight_of(groups.front()); });
 }
 
-// Decides `merged`, `concealed` and `ungrouped`. The ballots that are new in this list are merged among themselves too.
-void merge_with_earlier_lists(const agenda& plan, vote_round& round, const merge_rule& rule) {
+// Decides `merged` and `concealed`. The ballots that are new in this list are merged among themselves too. Returns the
+// concealed ballots of the groups that are not merged.
+people_by_group merge_with_earlier_lists(const agenda& plan, vote_round& round, const merge_rule& rule) {
     ballot_list& list = round.list;
     people_by_group added = round.voted, concealed;
     if (!list.concealed.empty()) {
@@ -96,10 +97,9 @@ void merge_with_earlier_lists(const agenda& plan, vote_round& round, const merge
 
     group_list merged = groups_to_merge(plan, round.voted, concealed, rule);
     for (const std::string& group : merged) concealed.erase(group);
-    if (!concealed.empty() && !std::ranges::contains(merged, "")) merged.insert(merged.begin(), "");
-    concealed.erase("");
+    if (!concealed.empty()) merged.emplace_back(ungrouped_ballots);
     list.merged = std::move(merged);
-    list.ungrouped = std::move(concealed);
+    return concealed;
 }
 
 }  // namespace
@@ -112,15 +112,17 @@ void decide_groups(const agenda& plan, item_state& it) {
     const merge_rule rule{
         plan.rules.group_limit, last == nullptr ? group_list{} : last->list.merged.value_or(group_list{})};
     list.concealed = std::exchange(list, {}).concealed;
+    people_by_group ungrouped;
     // A ballot without its group would lose its weight.
     if (it.plan.weighting.has_effect())
         list.merged = groups_to_merge(plan, round.voted, {}, rule);
     else
-        merge_with_earlier_lists(plan, round, rule);
+        ungrouped = merge_with_earlier_lists(plan, round, rule);
     list.hides_merged = weigh_the_same(it.plan.weighting, list.merged.value_or(group_list{}));
-    people_by_group listed = round.voted;
-    list.move_ungrouped(listed);
-    for (const auto& [group, ballots] : listed) list.missing[std::string(list.label_of(group))] += ballots;
+    list.ungrouped = total_of(ungrouped);
+    list.missing[std::string(merged_groups_label)] = list.ungrouped;
+    for (const auto& [group, ballots] : round.voted)
+        list.missing[std::string(list.label_of(group))] += ballots - number_of(ungrouped, group);
 }
 
 bool ballot_list::is_concealed(const kept_ballot& sealed) const {
@@ -130,16 +132,6 @@ bool ballot_list::is_concealed(const kept_ballot& sealed) const {
 
 std::string_view ballot_list::label_of(std::string_view group) const {
     return hides_merged && merged && std::ranges::contains(*merged, group) ? merged_groups_label : group;
-}
-
-std::uint64_t ballot_list::ungrouped_total() const { return total_of(ungrouped); }
-
-void ballot_list::move_ungrouped(people_by_group& people) const {
-    if (people.empty()) return;
-    for (const auto& [group, ballots] : ungrouped) {
-        people[group] -= std::min(ballots, people[group]);
-        people[""] += ballots;
-    }
 }
 
 }  // namespace sawt

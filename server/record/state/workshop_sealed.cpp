@@ -32,6 +32,12 @@ bool has_everyone_voted(const workshop& state, const vote_round& round, std::uin
         round.ballots_told() >= present.total;
 }
 
+// The merged groups have one result, so it does not matter which of their ballots count as the ungrouped ones.
+const std::string& counted_group(const ballot_list& list, const std::string& label) {
+    if (!list.merged || label != merged_groups_label) return label;
+    return list.missing.at(label) > list.ungrouped ? list.merged->front() : list.merged->back();
+}
+
 }  // namespace
 
 std::optional<refusal> workshop::objection_to(const ballot_sealed& cast) const {
@@ -82,7 +88,7 @@ void workshop::take(const ballot_opened& one, entry_number at, applied& into) {
     const std::string place = std::to_string(one.place);
     const std::string key =
         one.code == list.newest_code ? one.code + "+" + place : one.code;  // ballots can share a code
-    const std::string& group = list.merged && one.group == merged_groups_label ? list.merged->front() : one.group;
+    const std::string& group = counted_group(list, one.group);
     round.ballots.put(key, {at, place + " " + std::to_string(one.before) + " " + one.salt, one.ballot, group});
     list.newest_code = one.code;
     --list.missing.find(one.group)->second;

@@ -13,7 +13,7 @@ const notices = (...kinds) => kinds.map((kind) => `[data-notice="${kind}"]`).joi
 /** The history line, and the notices of a reopening, a rewording, a correction or a different outcome. Any output may have them. */
 const HISTORY_LINE = '[data-history]';
 const WARNINGS = notices(
-  ...['reopened', 'reopening-decided', 'ungrouped'],
+  ...['reopened', 'reopening-decided'],
   ...['reworded', 'earlier-wording', 'spelling', 'earlier-motion'],
   ...['present-corrected', 'first-verdict', 'outside-check-code'],
   'other-result',

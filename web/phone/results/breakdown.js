@@ -1,5 +1,6 @@
 // A result by group. Each option has a line for each group, so that nothing scrolls sideways.
 
+import { SPECIAL_GROUP_NAMES } from '../../shared/group_ids.js';
 import { classTexts, unitText } from '../../shared/chart_text.js';
 import { el, keyed, setAttr, setText, setVar, setWords } from '../../shared/dom.js';
 import { sampleSizeOf } from '../../shared/histogram.js';
@@ -21,7 +22,7 @@ export function createBreakdown(i18n) {
      */
     update(item, groups, known, chart, mine) {
       const nameOf = (/** @type {string} */ id) =>
-          i18n.pick(known.find((group) => group.id === id)?.name ?? i18n.t('no_group')),
+          i18n.pick(known.find((group) => group.id === id)?.name ?? i18n.t(SPECIAL_GROUP_NAMES.get(id) ?? 'no_group')),
         merged = groups.find((group) => group.merged)?.merged?.map((id) => nameOf(id).text);
       keyed(
         list,

@@ -1,5 +1,6 @@
 // The same vote as each stakeholder group saw it.
 
+import { SPECIAL_GROUP_NAMES } from '../../shared/group_ids.js';
 import { sampleSizeOf } from '../../shared/histogram.js';
 import { outOfText } from '../../shared/out_of_text.js';
 import { ChartArea } from '../charts/chart.jsx';
@@ -15,7 +16,7 @@ import { Explanation } from './explanation.jsx';
 /** What the figures are where they are neither shares nor ranks. @type {Record<string, string>} */
 const UNITS = { ratings: 'mean', grades: 'grade', estimates: 'median', budget: 'votes', words: 'mentions' };
 /** @type {Record<string, string>} */
-const SPECIAL_GROUPS = { [EVERYONE]: 'everyone', others: 'other_groups', none: 'no_group', '': 'no_group' };
+const SPECIAL_GROUPS = { [EVERYONE]: 'everyone', ...Object.fromEntries(SPECIAL_GROUP_NAMES) };
 const FINDINGS = /** @type {const} */ (['common', 'divides']);
 const SUBTITLE_LENGTH_MAX = 110; // longer findings get a page of their own
 

@@ -151,8 +151,8 @@ test('a second list does not name the groups of a few late ballots', () => {
   const log = new Log().cast('aaabbbccc').close().list(3, 'a').list(3, 'b').list(3, 'c').open();
   for (const group of 'abc') log.add('sealed', { voter: `late-${group}`, once: group, group, sealed: 'AAAA' });
   log.close().list(3, 'a').list(3, 'b').list(3, 'c').list(3, 'others');
-  assert.deepEqual([log.refused, log.groups], [[], ['a 3', 'b 3', 'c 3', 'none 3']]);
-  assert.deepEqual(log.described.notices[0].message, { say: 'notice_ungrouped', n: 3 });
+  assert.deepEqual([log.refused, log.groups], [[], ['a 3', 'b 3', 'c 3', 'others 3']]);
+  assert.deepEqual(log.described.groups.at(-1).merged, ['.reopened']);
   assert.deepEqual(log.open().close().list(4, 'a').refused, ['opened']);
 });
 
