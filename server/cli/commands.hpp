@@ -31,6 +31,7 @@ struct serve_options : log_options {
     std::string redirect_listen;  // a second HOST:PORT, for plain HTTP; "" for none
     std::vector<std::string> trusted_proxies;
     bool allow_network_folder = false;
+    bool new_log_key = false;
     bool no_keys = false;  // are printed
     unsigned threads = 0;  // 0: one a core
     int phone_tallies = 3;

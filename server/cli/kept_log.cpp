@@ -5,6 +5,22 @@
 
 namespace sawt::cli {
 
+namespace {
+
+// A new key would make every log that was signed with the old one look forged.
+std::optional<log::open_problem> check_log_key(const std::filesystem::path& folder) {
+    if (std::error_code failed; std::filesystem::exists(folder / "log-key", failed) || failed) return std::nullopt;
+    const auto opened = log::open_sqlite_log(folder, log::access::read_only);
+    const auto* stored = std::get_if<std::unique_ptr<log::event_log>>(&opened);
+    if (stored == nullptr) return std::nullopt;
+    if (const auto workshops = (*stored)->workshops(); workshops && workshops->empty()) return std::nullopt;
+    return log::open_problem{"the data folder " + folder.string() +
+        " is incomplete: log-key, which signs its workshops, is missing: copy it from the original folder or from a "
+        "backup; if it is lost, run `sawt serve` once with --new-log-key, and publish the new log keys"};
+}
+
+}  // namespace
+
 std::variant<log::database, log::open_problem> database_at(const std::string& address, const log_options& with) {
     if (auto why = log::check_postgres_support()) return *std::move(why);
     const auto key = log_key_in(with.data);
@@ -16,6 +32,8 @@ std::variant<log::database, log::open_problem> database_at(const std::string& ad
 }
 
 std::variant<std::unique_ptr<log::event_log>, log::open_problem> open_log(const log_options& with, log::access how) {
+    if (how == log::access::write)
+        if (auto why = check_log_key(with.data)) return *std::move(why);
     if (with.log == "sqlite") return log::open_sqlite_log(with.data, how);
     if (how == log::access::write) {
         if (auto why = log::make_folder(with.data)) return *std::move(why);

@@ -150,6 +150,9 @@ int serve(const serve_options& with, const desktop_hooks* desktop) {
     limits.connections_max = take_all_descriptors();
     if (with.log == "memory")
         spdlog::warn("--log memory saves nothing: all workshops and votes are lost when the server stops");
+    if (std::error_code unknown; with.new_log_key && std::filesystem::is_directory(with.data, unknown))
+        if (const auto made = log_key_of(with.data); const auto* why = std::get_if<key_problem>(&made))
+            return fail(1, why->text);
     auto opened = open_log(with, log::access::write);
     if (const auto* why = std::get_if<log::open_problem>(&opened)) return fail(2, why->text);
     log::event_log& kept = *std::get<std::unique_ptr<log::event_log>>(opened);

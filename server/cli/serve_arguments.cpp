@@ -63,6 +63,8 @@ void add_serve_command(CLI::App& app, int argc, char** argv, int& status) {
     add_log_options(*serving, served);
     serving->add_flag("--allow-network-folder", served.allow_network_folder,
         "Create the log even if the data folder is on a network share, where it can be damaged");
+    serving->add_flag("--new-log-key", served.new_log_key,
+        "Create a signing key if the data folder has lost its log-key; the published log keys then no longer match");
     serving->add_option("--tls-cert", served.tls_certificate, "Certificate chain (PEM) for HTTPS");
     serving->add_option("--tls-key", served.tls_key, "Private key (PEM) for HTTPS");
     serving->add_option("--redirect-listen", served.redirect_listen,

@@ -2,6 +2,7 @@
 
 #include "server/log/advice.hpp"
 #include "server/log/data_folder.hpp"
+#include "server/log/progress_file.hpp"
 #include "server/log/sqlite_file.hpp"
 #include "server/log/stored_images.hpp"
 #include "server/platform/process.hpp"
@@ -33,6 +34,7 @@ open_problem cannot(const std::string& what_failed, int error) {
 
 // One transaction reads all pages, so the copy is of one moment; in WAL mode a writer goes on meanwhile.
 std::optional<open_problem> copy_log(const fs::path& folder, const fs::path& into) {
+    if (auto why = check_progress(folder)) return why;
     sqlite::connection from, to;
     if (auto why = open_to_read(from, log_file(folder))) return why;
     const fs::path file = log_file(into);

@@ -2,6 +2,7 @@
 
 #include "server/log/advice.hpp"
 #include "server/log/deleted_codes.hpp"
+#include "server/log/progress_file.hpp"
 #include "server/platform/process.hpp"
 #include "server/platform/rename.hpp"
 
@@ -43,7 +44,7 @@ std::optional<open_problem> sync_names(const fs::path& folder) {
 }
 
 std::optional<open_problem> refuse_links(const fs::path& folder) {
-    for (const char* name : {"sawt.lock", "agendas", "left-out", deleted_codes_file, "online.json",
+    for (const char* name : {"sawt.lock", progress_file_name, "agendas", "left-out", deleted_codes_file, "online.json",
              "online-address.json", "workshop-index"})
         if (std::error_code unknown; fs::is_symlink(folder / name, unknown))
             return open_problem{

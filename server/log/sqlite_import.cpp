@@ -178,6 +178,7 @@ boost::system::error_code sqlite_writer::publish_import(
     }
     heads_.at(from.code) = {};
     heads_.at(from.code).last = last;
+    progress_.record(from.code, last);
     forget_replaced();
     return {};
 }

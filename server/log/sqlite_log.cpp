@@ -2,6 +2,7 @@
 
 #include "server/log/advice.hpp"
 #include "server/log/data_folder.hpp"
+#include "server/log/progress_file.hpp"
 #include "server/log/sqlite_file.hpp"
 #include "server/log/sqlite_reader.hpp"
 #include "server/log/sqlite_writer.hpp"
@@ -39,6 +40,7 @@ public:
             if (emptied(folder))
                 return open_problem{"a server has stored workshops in " + folder.string() +
                     ", and sawt.db there is empty or missing: " + advice(damage)};
+            if (auto problem = check_progress(folder)) return problem;
             if (auto problem = make_private_file(file_)) return problem;
             if (auto problem = writer_.emplace().open(file_)) return problem;
             if (auto problem = sync_names(folder))
@@ -46,6 +48,8 @@ public:
         } else if (std::error_code ignored; !fs::exists(file_, ignored)) {
             return open_problem{"there is no log in the folder " + folder.string() +
                 " (no sawt.db): give a server's data folder with --data"};
+        } else if (auto problem = check_progress(folder)) {
+            return problem;
         }
         auto first = std::make_unique<sqlite_reader>();
         if (auto problem = first->open(file_, true)) return problem;

@@ -46,6 +46,9 @@ std::optional<open_problem> sqlite_writer::open(const std::filesystem::path& fil
     int result = prepare();
     if (result == SQLITE_OK) result = read_heads();
     if (result != SQLITE_OK) return trouble(file_, file, errno);
+    if (auto problem = progress_.open(file.parent_path())) return problem;
+    for (const auto& [workshop, its] : heads_)
+        if (!its.damaged) progress_.record(workshop, its.last);
 
     // Checkpoints are made by checkpoint_if_due, since those that SQLite makes by itself keep their errors to
     // themselves.
@@ -121,6 +124,7 @@ boost::system::result<stored_entry> sqlite_writer::found(
         return give_up(result);
     }
     fresh->last = 1;
+    progress_.record(record.code, 1);
     checkpoint_if_due();
     return first;
 }
@@ -248,7 +252,10 @@ boost::system::result<std::vector<placed>> sqlite_writer::append(std::span<const
         forget(moved);
         return why;
     }
-    for (heads::value_type* one : moved) one->second.before.reset();
+    for (heads::value_type* one : moved) {
+        one->second.before.reset();
+        progress_.record(one->first, one->second.last);
+    }
     checkpoint_if_due();
     return places;
 }
@@ -259,6 +266,7 @@ boost::system::error_code sqlite_writer::take_out(const std::string& workshop) {
     const std::scoped_lock lock(mutex_);
     if (refusing_) return errc::make_error_code(errc::io_error);
     if (!heads_.contains(workshop)) return errc::make_error_code(errc::no_such_file_or_directory);
+    if (const auto failed = progress_.erase(workshop)) return failed;
     sqlite::statement entries, record;
     int result = sqlite::run(file_.get(), "pragma secure_delete = on");
     if (result == SQLITE_OK) result = entries.prepare(file_.get(), "delete from entry where workshop = ?1");

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "server/log/event_log.hpp"
+#include "server/log/progress_file.hpp"
 #include "server/log/sqlite_file.hpp"
 
 #include <sawt/detail/first_entries.hpp>
@@ -71,6 +72,7 @@ private:
         replace_secrets_;
     sqlite::connection checkpoints_;  // only the thread that imports uses it, without the mutex
     heads heads_;
+    progress_file progress_;
     int pages_in_wal_ = 0;
     std::chrono::steady_clock::time_point last_append_;
     std::optional<std::chrono::steady_clock::time_point>

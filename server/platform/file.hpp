@@ -42,6 +42,9 @@ public:
     error_code sync();
     error_code truncate();
 
+    // Writes at once and in place, without waiting for the disk. Do not mix it with write() on one file.
+    error_code write_at(std::uint64_t offset, std::string_view text);
+
     // An exclusive lock that ends with this object or its process. Fails with operation_would_block if it is taken.
     error_code try_lock();
 

@@ -31,6 +31,7 @@ function lazy(make) {
 function generate(...size) {
   const folder = inScratch(size.join('-'));
   execFileSync(join(dirname(program), 'tests/bench/generate_workshops'), [folder, ...size.map(String)]);
+  writeFileSync(join(folder, 'log-key'), Buffer.alloc(32).toString('base64'), { mode: 0o600 });
   return folder;
 }
 

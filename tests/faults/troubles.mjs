@@ -163,8 +163,7 @@ const troubles = {
   },
 
   async 'the write-ahead log is cut short'(workshop) {
-    // What a kill leaves behind. A disk that loses the end of a file it has synced cannot be told from one to which less was written: all that is
-    // promised is that the rest is served, whole and in order.
+    // What a kill leaves behind. The folder is refused until the loss is accepted, and then the rest is whole and in order.
     const { life } = await opened(workshop);
     await votes(workshop, 8);
     await workshop.end(life, 'SIGKILL');
@@ -172,6 +171,10 @@ const troubles = {
       size = statSync(wal).size;
     for (const part of [0.9, 0.5, 0.1]) {
       truncateSync(wal, Math.floor(size * part));
+      if (part === 0.9) {
+        await workshop.stopped(workshop.start({}));
+        rmSync(join(workshop.data, 'sawt.progress'));
+      }
       const { stdout: text, code, stderr } = await exportLog(workshop.code, workshop.data);
       if (code !== 0) must(advice.test(stderr), `sawt export did not say what to do: ${stderr}`);
       entriesOf(text)
@@ -249,11 +252,14 @@ async function damaged(workshop, all) {
   const file = join(workshop.data, 'sawt.db'),
     sound = `${workshop.folder.path}/sound.db`;
   copyFileSync(file, sound);
+  const progress = join(workshop.data, 'sawt.progress');
+  copyFileSync(progress, `${sound}.progress`);
   let served = 0,
     stopped = 0;
   for (const damage of all(file, statSync(sound).size)) {
     for (const rest of ['-wal', '-shm']) rmSync(file + rest, { force: true });
     copyFileSync(sound, file);
+    copyFileSync(`${sound}.progress`, progress);
     damage();
     const bytes = readFileSync(file);
     const { stdout: text, code, stderr } = await exportLog(workshop.code, workshop.data);

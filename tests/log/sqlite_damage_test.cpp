@@ -40,6 +40,7 @@ TEST_CASE("damage that somebody did with SQL is found by follow, after the sound
     }));
     INFO(done.sql);
     run_sql(folder.path, done.sql);
+    std::filesystem::remove(folder.path / "sawt.progress");  // the database alone must show the damage
     const auto log = opened(folder.path);
     std::size_t given = 0;
     const auto count = log->follow("482913", 1, UINT64_MAX, [&](stored_entry&& e) { REQUIRE(e.number == ++given); });
@@ -55,6 +56,7 @@ TEST_CASE("a workshop that is lost is not taken for one that never was") {
     const auto spoilt = GENERATE("delete from workshop where code = '482913'",
         "update workshop set code = '482912' where code = '482913'", "delete from workshop");
     run_sql(folder.path, spoilt);
+    std::filesystem::remove(folder.path / "sawt.progress");  // the database alone must show the damage
     REQUIRE(opened(folder.path)->workshops().error() == errc::illegal_byte_sequence);
 }
 

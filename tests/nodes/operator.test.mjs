@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { chmodSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { chmodSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import http from 'node:http';
 import https from 'node:https';
 import { join } from 'node:path';
@@ -146,7 +146,7 @@ describe('an operator', () => {
       const data = join(scratchFolder().path, 'data'),
         { address } = await database(),
         kept = (file) => readFileSync(inTree(`tests/nodes/earlier/${file}`));
-      mkdirSync(data);
+      recordedKeysIn(data);
       writeFileSync(join(data, 'sawt.db'), gunzipSync(kept(name)));
       const laptop = await served(t, [], data),
         { code } = laptop.workshop;

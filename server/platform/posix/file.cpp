@@ -97,6 +97,20 @@ error_code file::finish() {
     return failed_;
 }
 
+error_code file::write_at(std::uint64_t offset, std::string_view text) {
+    while (!text.empty()) {
+        const ssize_t written = ::pwrite(descriptor_, text.data(), text.size(), static_cast<off_t>(offset));
+        if (written == 0) errno = ENOSPC;
+        if (written <= 0) {
+            if (errno != EINTR) return last_error();
+            continue;
+        }
+        offset += static_cast<std::uint64_t>(written);
+        text.remove_prefix(static_cast<std::size_t>(written));
+    }
+    return {};
+}
+
 error_code file::sync() { return finish() ? failed_ : checked(flush_to_disk(descriptor_)); }
 
 error_code file::truncate() { return checked(::ftruncate(descriptor_, 0)); }

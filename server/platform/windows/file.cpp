@@ -133,6 +133,14 @@ error_code file::finish() {
     return failed_;
 }
 
+error_code file::write_at(std::uint64_t offset, std::string_view text) {
+    OVERLAPPED at = at_offset(offset);
+    DWORD written = 0;
+    if (!::WriteFile(handle_of(descriptor_), text.data(), static_cast<DWORD>(text.size()), &written, &at))
+        return last_error();
+    return written == text.size() ? error_code() : make_error_code(errc::no_space_on_device);
+}
+
 error_code file::sync() { return finish() ? failed_ : checked(::FlushFileBuffers(handle_of(descriptor_))); }
 
 error_code file::truncate() {
