@@ -32,7 +32,8 @@ struct serve_options : log_options {
     std::vector<std::string> trusted_proxies;
     bool allow_network_folder = false;
     bool new_log_key = false;
-    bool no_keys = false;  // are printed
+    bool print_keys = false;  // also where output is not a terminal
+    bool is_service = false;
     unsigned threads = 0;  // 0: one a core
     int phone_tallies = 3;
     std::uint32_t messages_in_10_s = 200;

@@ -132,7 +132,7 @@ int serve(const serve_options& with, const desktop_hooks* desktop) {
     const auto wifi_password = wifi_password_of(with);
     const auto* password = std::get_if<std::string>(&wifi_password);
     if (password == nullptr) return fail(2, std::get<text_problem>(wifi_password).text);
-    const bool is_service = with.no_keys || platform::prints_into_journal();
+    const bool is_service = with.is_service || platform::prints_into_journal();
     if (is_service) platform::ignore_reload_signal();  // until it serves
     platform::ignore_write_signals();
     if (const auto share = check_network_folder(with)) {
@@ -254,9 +254,9 @@ int serve(const serve_options& with, const desktop_hooks* desktop) {
     if (desktop != nullptr) {
         desktop->on_ready(ways.local_url());
         if (!platform::is_terminal(platform::stream::output)) print_ready_line(ready);
-    } else if (is_service) {
+    } else if (!with.print_keys && (is_service || !platform::is_terminal(platform::stream::output))) {
         if (ways.is_local()) std::cout << ways.advice() << "\n";
-        std::cout << "Run `sawt keys` to print the workshops' links\n";
+        print_how_to_get_links(with, ways.local_url().empty() ? base : ways.local_url());
         print_ready_line(ready);
     } else {
         print_links({base, ways.local_url(), ways.advice(), std::get<std::string>(admin_key), rooms.all(),

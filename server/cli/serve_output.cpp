@@ -8,6 +8,7 @@
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
+#include <filesystem>
 #include <iostream>
 
 namespace sawt::cli {
@@ -37,6 +38,18 @@ void print_workshop(const served_links& links, const std::string& local_base, co
 }  // namespace
 
 void print_ready_line(const nlohmann::json& ready) { std::cout << "ready " << quoted_json(ready.dump()) << std::endl; }
+
+void print_how_to_get_links(const log_options& with, const std::string& base) {
+    std::cout << "Access keys are not printed to logs. ";
+    if (with.log == "memory") {
+        std::cout << "To get the links, start the server with --print-keys\n";
+        return;
+    }
+    std::error_code ignored;
+    std::cout << "To get the links, run: sawt keys --data \""
+              << one_line(std::filesystem::absolute(with.data, ignored).string()) << "\" --public-url " << base
+              << (with.log == "sqlite" ? "" : ", with this server's --log") << "\n";
+}
 
 void print_links(const served_links& links, nlohmann::json ready) {
     const std::string& local_base = links.local_url.empty() ? links.base : links.local_url;

@@ -1,6 +1,7 @@
 // What `sawt serve` prints about its workshops when it starts.
 #pragma once
 
+#include "server/cli/commands.hpp"
 #include "server/hall/room_host.hpp"
 #include "server/hall/sample.hpp"
 
@@ -19,6 +20,9 @@ struct served_links {
 
 // For programs.
 void print_ready_line(const nlohmann::json& ready);
+
+// For output that may be kept as a log: the command that prints the links, with URLs that start with `base`.
+void print_how_to_get_links(const log_options& with, const std::string& base);
 
 // The QR code and links of each workshop that is not dormant, the `ready` line with the keys, and one link to open.
 void print_links(const served_links& links, nlohmann::json ready);

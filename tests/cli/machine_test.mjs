@@ -51,7 +51,7 @@ async function serve(t, folder, { words = [], env, mounts } = {}) {
   ];
   const mount = mounts ? `mount --bind '${mounts}' /proc/$$/mountinfo && ` : '';
   const child = spawn('sh', ['-c', `${mount}PATH='${folder}' exec "$@"`, 'sh', ...command], {
-    env: { ...process.env, ...env },
+    env: { ...process.env, SAWT_PRINT_KEYS: 'true', ...env },
   });
   const closed = once(child, 'close');
   const server = {
@@ -101,7 +101,7 @@ test('the server runs and says why if sleep cannot be inhibited', async (t) => {
 
 test('a service does not inhibit sleep', async (t) => {
   const folder = withInhibitor(': >asked');
-  assert.ok((await serve(t, folder, { words: ['--no-keys'] })).isReady());
+  assert.ok((await serve(t, folder, { words: ['--service'] })).isReady());
   assert.equal(existsSync(join(folder, 'asked')), false);
 });
 
@@ -186,7 +186,7 @@ test('an invalid environment variable is refused by name, unless the command lin
     SAWT_THREADS: '0',
     SAWT_PHONE_TALLIES: '11',
     SAWT_MESSAGES_PER_10S: 'many',
-    SAWT_NO_KEYS: 'perhaps',
+    SAWT_PRINT_KEYS: 'perhaps',
     SAWT_TRUSTED_PROXY: '100.64.0.0/10,proxy',
   })) {
     const { status, output } = await serve(t, path, { env: { [name]: value } });

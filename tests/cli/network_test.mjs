@@ -58,7 +58,7 @@ async function comeAndGo() {
   const agenda = fileURLToPath(new URL('../../server/agendas/hebron-sample.json', import.meta.url));
   const server = spawn(program, ['serve', agenda, '--data', join(folder.path, 'data'), '--listen', '0.0.0.0:8080'], {
     stdio: ['ignore', 'pipe', 'inherit'],
-    env: { ...process.env, PATH: folder.path }, // no systemd-inhibit, so this machine's sleep is left alone
+    env: { ...process.env, SAWT_PRINT_KEYS: 'true', PATH: folder.path }, // no systemd-inhibit, so this machine's sleep is left alone
   });
   process.once('exit', () => server.kill('SIGKILL'));
   const printed = [];

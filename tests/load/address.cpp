@@ -22,7 +22,7 @@ json ready_line(const std::string& path) {
         if (found.is_object() && found.contains("listen")) return found;
     }
     throw std::runtime_error(
-        path + " has no ready line: start `sawt serve` with its output in that file, and wait until it is there");
+        path + " has no ready line: start `sawt serve --print-keys` with its output in that file, and wait");
 }
 
 void take_keys(options& asked, const json& ready) {

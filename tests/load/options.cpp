@@ -68,7 +68,7 @@ options read_options(int argc, char** argv) {
     const std::string dialect_help = "what the server speaks: " + dialect_names() + " (sawt)";
     const std::vector<option> all{
         {"--dialect", "NAME", &asked.dialect, 0, dialect_help.c_str()},
-        {"--ready", "FILE", &asked.ready, 0, "holds the ready line of `sawt serve`: address, code and keys"},
+        {"--ready", "FILE", &asked.ready, 0, "holds the ready line of `sawt serve --print-keys`"},
         {"--url", "URL", &asked.url, 0,
             "http://127.0.0.1:PORT, in place of the one in the ready line; several nodes with commas"},
         {"--code", "CODE", &asked.code, 0, "a workshop (the first in the ready line)"},

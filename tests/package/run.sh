@@ -8,7 +8,7 @@ workshop_in() {
     cat >"$wrapper" <<TEXT
 #!/usr/bin/env bash
 chown -R 65534:65534 '$root/var/tmp'
-exec env -i "\$(type -P chroot)" --userspec=65534:65534 '$root' '$2' "\${@/#'$root'/}"
+exec env -i SAWT_PRINT_KEYS="\${SAWT_PRINT_KEYS:-}" "\$(type -P chroot)" --userspec=65534:65534 '$root' '$2' "\${@/#'$root'/}"
 TEXT
     chmod 755 "$wrapper"
     TMPDIR=$root/var/tmp SAWT_PROGRAM=$wrapper node_tests "workshop in $root" tests/package/workshop.test.mjs

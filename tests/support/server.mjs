@@ -9,7 +9,7 @@ import { request } from './http.mjs';
 import { lanName } from './packages.mjs';
 import { failRun, hasSanitizerReport, ProgramProcess, scratchFolder, stopSignal } from './program.mjs';
 
-/** One run of `sawt serve`. The caller judges how it ends. */
+/** One run of `sawt serve`, which prints its keys unless `env` clears SAWT_PRINT_KEYS. The caller judges how it ends. */
 export class ServerProcess extends ProgramProcess {
   /**
    * @param {string[]} args
@@ -18,7 +18,7 @@ export class ServerProcess extends ProgramProcess {
    */
   constructor(args, { listen = '127.0.0.1:0', threads = 2, env, build } = {}) {
     const thread_args = threads === null || args.includes('--threads') ? [] : ['--threads', String(threads)];
-    super(['serve', '--listen', listen, ...thread_args, ...args], { env, build });
+    super(['serve', '--listen', listen, ...thread_args, ...args], { env: { SAWT_PRINT_KEYS: 'true', ...env }, build });
     /** The parsed ready line, or null if the process ended without one. */
     this.ready = new Promise((resolve) => {
       const findReadyLine = () => {

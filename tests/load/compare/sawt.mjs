@@ -29,7 +29,7 @@ export async function sawt(folder, { bytes, agenda, build = { program }, serve =
       join(folder, 'data'),
       ...Object.entries(serve).flat().map(String),
     ],
-    build.env,
+    { SAWT_PRINT_KEYS: 'true', ...build.env },
   );
   const { line } = await ready(server);
   writeFileSync(file, line);
