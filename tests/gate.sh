@@ -42,7 +42,7 @@ lint_scripts() {
     check "pages" env -C web $bin/html-validate '{phone,stage,desk,records,check}/**/*.html'
     check "shell" shellcheck dev tests/*.sh tests/install/*.sh tests/package/*.sh tests/screen_reader/*.sh .ci/run packaging/*.sh tests/windows/under_wine \
         tests/browser/engines/find_browser \
-        packaging/{build_dependencies,check_libraries,conda_environment,install_tools,macos/cc} packaging/debian/{package,man_page,completion.bash} server/service/sawt-public
+        packaging/{build_dependencies,check_libraries,conda_environment,install_tools,macos/cc,move_data_folder} packaging/debian/{package,man_page,completion.bash} server/service/sawt-public
     report_checks
 }
 

@@ -53,6 +53,8 @@ for tool in ${SAWT_TEST_TOOLS:-}; do has_tool "$tool" || missing+=("$tool"); don
 
 scratch=$(mktemp -d) || exit 1
 trap 'rm -rf "$scratch"' EXIT
+export XDG_DATA_HOME=$scratch/data # a command without --data must not find the user's own workshops
+unset SAWT_DATA
 export ASAN_OPTIONS=${ASAN_OPTIONS:-}:log_path=$scratch/report
 export TSAN_OPTIONS=${TSAN_OPTIONS:-}:log_path=$scratch/report
 export UBSAN_OPTIONS=${UBSAN_OPTIONS:-}:log_path=$scratch/report:print_stacktrace=1

@@ -51,7 +51,7 @@ net::response if_found(
 }  // namespace
 
 api::api(hall& rooms, std::string admin_key, const net::http_server& server, desktop::app* app, online::access* online,
-    join_address* address)
+    join_address* address, const desktop::backups* backups)
     : rooms_(rooms),
       admin_key_(std::move(admin_key)),
       numbers_(to_hex(rooms.key_for("numbers"))),
@@ -59,6 +59,7 @@ api::api(hall& rooms, std::string admin_key, const net::http_server& server, des
       server_(server),
       join_address_(address),
       app_(app),
+      backups_(backups),
       online_(online) {}
 
 // A ticket is the number, a dot, and the answer to the number, the method, the address and the body: who hears
@@ -109,7 +110,7 @@ std::vector<route> api::route_table() {
         {get, "/api/app", admin, &api::app_status, {.desktop_only = true}},
         {get, "/api/app/open", anyone, &api::app_open, {.desktop_only = true}},
         {post, "/api/app/quit", admin, &api::app_quit, {.desktop_only = true}},
-        {get, "/api/app/backup.zip", admin, &api::app_backup, {.desktop_only = true}},
+        {get, "/api/app/backup.zip", admin, &api::app_backup, {.local_backup = true}},
         {post, "/api/app/restore/upload", admin, &api::app_upload, {.desktop_only = true}},
         {post, "/api/app/restore/check", admin, &api::app_check, {.desktop_only = true}},
         {post, "/api/app/restore/apply", admin, &api::app_restore, {.desktop_only = true}},
@@ -167,6 +168,12 @@ bool api::is_desktop_client(const net::request& asked) const {
     return app_ != nullptr && !asked.is_remote && asked.from == net::read_address("127.0.0.1");
 }
 
+// Behind a proxy on the same computer, any visitor may seem to be local. A server with a public URL may have one.
+bool api::offers_backup(const net::request& asked) const {
+    return backups_ != nullptr && has_connection_check(asked) && !asked.is_remote &&
+        asked.from == net::read_address("127.0.0.1");
+}
+
 void api::serve(net::request asked, std::function<void(net::response)> done) {
     if (asked.is_remote && answer_remote(asked, done)) return;
     if (serve_first_page(asked, done)) return;
@@ -177,6 +184,7 @@ void api::serve(net::request asked, std::function<void(net::response)> done) {
     if (match.row == nullptr) return no_route(asked, nullptr, done);
     const route& row = *match.row;
     if (row.options.desktop_only && !is_desktop_client(asked)) return no_route(asked, nullptr, done);
+    if (row.options.local_backup && !offers_backup(asked)) return no_route(asked, nullptr, done);
     const auto host = match.code ? rooms_.find(*match.code) : rooms_.find_watched(watch_token_in(asked.path));
     if (match.code) {
         const bool is_known = host != nullptr || rooms_.is_left_out(*match.code);

@@ -26,9 +26,9 @@ class join_address;
 class api : public net::site {
 public:
     // `server` is asked for its figures alone. `app` is null unless this is the desktop app, and `online` is null on a
-    // server that has a public address of its own.
+    // server that has a public address of its own. `backups` is null unless the workshops are in a data folder.
     api(hall& rooms, std::string admin_key, const net::http_server& server, desktop::app* app = nullptr,
-        online::access* online = nullptr, join_address* address = nullptr);
+        online::access* online = nullptr, join_address* address = nullptr, const desktop::backups* backups = nullptr);
 
     void serve(net::request asked, std::function<void(net::response)> answer) override;
     bool takes_sockets(std::string_view path) const override;
@@ -66,6 +66,7 @@ private:
 
     static std::vector<route> route_table();
     bool is_desktop_client(const net::request& asked) const;
+    bool offers_backup(const net::request& asked) const;
     std::optional<net::response> check_role(route_role role, const net::request& asked, const room_host* host);
 
     route::handler number, metrics, plan, list_workshops, found, add_sample, no_route;
@@ -118,6 +119,7 @@ private:
     const net::http_server& server_;
     join_address* join_address_;  // null if the address cannot be changed
     desktop::app* app_;
+    const desktop::backups* backups_;
     online::access* online_;
     upload_store files_;  // on the background thread
 };

@@ -47,7 +47,7 @@ std::string api::workshop_list(const net::request& asked, const workspaces::acce
     const bool is_admin = caller.role == access_role::admin;
     nlohmann::json listed{{"workshops", nlohmann::json::array()}, {"workspaces", nlohmann::json::array()},
         {"role", to_text(caller.role)}, {"desktop_app", is_admin && is_desktop_client(asked)},
-        {"connection_check", is_admin && has_connection_check(asked)},
+        {"backup", is_admin && offers_backup(asked)}, {"connection_check", is_admin && has_connection_check(asked)},
         {"online_access", is_admin && online_ != nullptr}};
     if (!is_admin) listed["label"] = caller.label;
     for (const auto& host : rooms_.all())

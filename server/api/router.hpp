@@ -38,6 +38,7 @@ struct route_options {
     bool method_first = false;  // a wrong method is reported before a wrong role
     bool when_stopped = false;  // also served for a workshop that a fault has stopped
     bool desktop_only = false;  // exists only in the desktop app, and only for clients on the same computer
+    bool local_backup = false;  // exists only with a data folder, and only for clients on the same computer
     bool online = false;        // also served through the port for online access
     bool has_secrets = false;   // it carries keys, cards or names, which a key proof would leave in clear
 };

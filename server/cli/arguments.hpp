@@ -18,6 +18,9 @@ void read_environment(CLI::App& app);
 // --data, --log and --one-copy.
 void add_log_options(CLI::App& command, log_options& into);
 
+// Sets --data if neither the command line nor the environment has. Call it after read_environment.
+void set_default_data_folder(CLI::App& app);
+
 // The program's arguments are needed to remove a password from the process list.
 void add_serve_command(CLI::App& app, int argc, char** argv, int& status);
 void add_count_command(CLI::App& app, int& status);

@@ -16,8 +16,8 @@ namespace sawt::cli {
 
 // Where the workshops are kept.
 struct log_options {
-    std::string data = "./sawt-data";  // of a node: its keys alone
-    std::string log = "sqlite";        // or "memory", or the address of a database
+    std::string data;            // of a node: its keys alone
+    std::string log = "sqlite";  // or "memory", or the address of a database
     bool one_copy = false;
 };
 

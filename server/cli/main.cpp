@@ -50,7 +50,10 @@ int main(int argc, char** argv) {
 #endif
     app.set_version_flag("--version", version);
     app.require_subcommand(1);
-    app.parse_complete_callback([&app] { read_environment(app); });
+    app.parse_complete_callback([&app] {
+        read_environment(app);
+        set_default_data_folder(app);
+    });
     int status = 0;
 
     add_serve_command(app, argc, argv, status);

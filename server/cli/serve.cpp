@@ -195,6 +195,10 @@ int serve(const serve_options& with, const desktop_hooks* desktop) {
     if (with.log != "memory") watching.emplace(with.data, where, *password);
     for (const std::string& code : with.retry) try_again(with.data, code);
 
+    const desktop::backups folder_backups(with.data, with.data);
+    const desktop::backups* backups = app != nullptr ? &app->saved : &folder_backups;
+    if (with.log != "sqlite") backups = nullptr;
+
     hall::hall rooms(cores, kept,
         {ways.now(), {with.wifi_name, *password}, std::get<key_seed>(log_key),
             {with.messages_in_10_s, with.phone_tallies}, left_out_in(with.data),
@@ -226,7 +230,7 @@ int serve(const serve_options& with, const desktop_hooks* desktop) {
         return running ? stop(fail(1, why->text)) : fail(1, why->text);
     site.open(rooms,
         std::make_unique<hall::api>(rooms, std::get<std::string>(admin_key), server, app,
-            with.public_url.empty() ? &online.access() : nullptr, can_set_address ? &address : nullptr));
+            with.public_url.empty() ? &online.access() : nullptr, can_set_address ? &address : nullptr, backups));
     if (with.public_url.empty()) online.start(rooms);
 
     signals.add(SIGTERM);
@@ -250,6 +254,7 @@ int serve(const serve_options& with, const desktop_hooks* desktop) {
         spdlog::warn(
             "cannot keep this computer awake ({}); turn off automatic sleep, because voting stops while it sleeps",
             awake->problem());
+    if (desktop == nullptr && with.log == "sqlite") std::cout << "Data: " << one_line(with.data) << "\n";
     nlohmann::json ready{{"listen", where}, {"url", base}};
     if (desktop != nullptr) {
         desktop->on_ready(ways.local_url());

@@ -1,4 +1,5 @@
 #include "server/cli/arguments.hpp"
+#include "server/cli/default_folder.hpp"
 #include "server/log/postgres_log.hpp"
 #include "server/net/client_address.hpp"
 
@@ -32,10 +33,8 @@ void add_log_options(CLI::App& command, log_options& into) {
         if (said == "sqlite" || log::is_database(said) || (serves && said == "memory")) return {};
         return serves ? "must be sqlite, memory or postgres://…" : "must be sqlite or postgres://…";
     };
-    also_from_environment(
-        command
-            .add_option("--data", into.data, "Data folder: the workshops and keys, or only the keys with PostgreSQL")
-            ->capture_default_str());
+    also_from_environment(command.add_option("--data", into.data,
+        "Data folder: the workshops and keys, or only the keys with PostgreSQL (default: ./sawt-data if it exists, else the desktop app's)"));
     also_from_environment(
         command
             .add_option("--log", into.log,
@@ -46,6 +45,17 @@ void add_log_options(CLI::App& command, log_options& into) {
             ->capture_default_str());
     also_from_environment(
         command.add_flag("--one-copy", into.one_copy, "Allow a database without a synchronous standby"));
+}
+
+void set_default_data_folder(CLI::App& app) {
+    for (CLI::App* command : app.get_subcommands()) {
+        CLI::Option* const data = command->get_option_no_throw("--data");
+        if (data == nullptr || data->count() > 0) continue;
+        const std::string folder = choose_data_folder();
+        if (folder.empty()) throw CLI::ValidationError("this user has no home folder: give a data folder with --data");
+        data->add_result(folder);
+        data->run_callback();
+    }
 }
 
 void add_serve_command(CLI::App& app, int argc, char** argv, int& status) {

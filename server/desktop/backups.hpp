@@ -1,5 +1,5 @@
-// The desktop app's Back up and Restore. A backup is a ZIP file of a data folder. Every call blocks for the disk; one
-// thread at a time.
+// The start page's Back up, and the desktop app's Restore. A backup is a ZIP file of a data folder. Every call blocks
+// for the disk; one thread at a time.
 #pragma once
 
 #include "server/log/backup.hpp"

@@ -193,14 +193,16 @@ std::variant<backup_content, open_problem> read_again(opened_log opened) {
 }
 
 std::variant<backup_content, open_problem> fill_backup(
-    const fs::path& folder, const fs::path& into, const copier& copy) {
+    const fs::path& folder, const fs::path& into, const copier& copy, bool verifies) {
     if (auto why = make_folder(into)) return std::move(*why);
     if (auto why = copy(into)) return std::move(*why);
     if (auto why = copy_state_files(folder, into)) return std::move(*why);
+    if (!verifies) return backup_content{};
     return read_again(open_sqlite_log(into, access::write));
 }
 
-std::variant<backup_content, open_problem> make_backup(const fs::path& folder, const fs::path& to, const copier& copy) {
+std::variant<backup_content, open_problem> make_backup(
+    const fs::path& folder, const fs::path& to, const copier& copy, bool verifies = true) {
     std::error_code failed;
     const fs::path target = fs::absolute(to, failed).lexically_normal();
     const fs::path name = target.has_filename() ? target : target.parent_path();
@@ -208,7 +210,7 @@ std::variant<backup_content, open_problem> make_backup(const fs::path& folder, c
         return open_problem{name.string() + " already exists: choose a new folder name"};
     const fs::path unfinished = name.string() + ".unfinished-" + std::to_string(platform::process_id());
     fs::remove_all(unfinished, failed);  // of one that was killed, whose number this process has now
-    auto made = fill_backup(folder, unfinished, copy);
+    auto made = fill_backup(folder, unfinished, copy, verifies);
     if (std::holds_alternative<backup_content>(made)) {
         if (const auto refused = platform::rename(unfinished, name))
             made = cannot("cannot rename the backup to " + name.string(), refused.value());
@@ -230,6 +232,13 @@ std::variant<backup_content, open_problem> back_up(const fs::path& folder, const
         return open_problem{"there is no log in the folder " + folder.string() +
             " (no sawt.db): give a server's data folder with --data"};
     return make_backup(folder, to, [&](const fs::path& into) { return copy_log(folder, into); });
+}
+
+std::optional<open_problem> copy_folder(const fs::path& folder, const fs::path& to) {
+    auto made = make_backup(
+        folder, to, [&](const fs::path& into) { return copy_log(folder, into); }, false);
+    if (auto* why = std::get_if<open_problem>(&made)) return std::move(*why);
+    return std::nullopt;
 }
 
 std::variant<backup_content, open_problem> back_up(const event_log& from, const fs::path& keys, const fs::path& to) {

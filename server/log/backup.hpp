@@ -8,13 +8,17 @@
 #include <array>
 #include <cstdint>
 #include <filesystem>
+#include <optional>
 #include <variant>
 
 namespace sawt::log {
 
+// Has the newest formats of the release that last wrote to the folder.
+inline constexpr const char* formats_file = "sawt.formats";
+
 // All state of a data folder besides the log itself.
-inline constexpr std::array<const char*, 5> state_files{
-    "admin-key", "log-key", "agendas", "left-out", deleted_codes_file};
+inline constexpr std::array<const char*, 6> state_files{
+    "admin-key", "log-key", "agendas", "left-out", deleted_codes_file, formats_file};
 
 struct backup_content {
     std::uint64_t workshops = 0;
@@ -28,7 +32,10 @@ struct backup_content {
 std::variant<backup_content, open_problem> back_up(
     const std::filesystem::path& folder, const std::filesystem::path& to);
 
-// The same of any log; `keys` is the data folder of one of its servers.
+// The same without reading the entries again, so that a damaged workshop is copied as it is.
+std::optional<open_problem> copy_folder(const std::filesystem::path& folder, const std::filesystem::path& to);
+
+// A verified copy of any log; `keys` is the data folder of one of its servers.
 std::variant<backup_content, open_problem> back_up(
     const event_log& from, const std::filesystem::path& keys, const std::filesystem::path& to);
 

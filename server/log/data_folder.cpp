@@ -1,6 +1,7 @@
 #include "server/log/data_folder.hpp"
 
 #include "server/log/advice.hpp"
+#include "server/log/backup.hpp"
 #include "server/log/deleted_codes.hpp"
 #include "server/log/progress_file.hpp"
 #include "server/platform/process.hpp"
@@ -44,8 +45,8 @@ std::optional<open_problem> sync_names(const fs::path& folder) {
 }
 
 std::optional<open_problem> refuse_links(const fs::path& folder) {
-    for (const char* name : {"sawt.lock", progress_file_name, "agendas", "left-out", deleted_codes_file, "online.json",
-             "online-address.json", "workshop-index"})
+    for (const char* name : {"sawt.lock", progress_file_name, formats_file, "agendas", "left-out", deleted_codes_file,
+             "online.json", "online-address.json", "workshop-index"})
         if (std::error_code unknown; fs::is_symlink(folder / name, unknown))
             return open_problem{
                 (folder / name).string() + " is a symbolic link, which could lead to any of your files: remove it"};

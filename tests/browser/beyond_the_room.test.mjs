@@ -61,7 +61,10 @@ inEachEngine(
         { workshop, desk: editor } = await prepare(office.ready);
       await office.show();
       await checkPage(office.desk, 'start-en');
+      await seesText(office.desk, '[data-act="backup"]', 'Back up');
       await office.desk.click('[data-act="save-file"]');
+      await office.desk.click('[data-act="save-file-sure"]');
+      await seesText(office.desk, 'dialog', 'Enter a passphrase');
       await office.fill('passphrase', 'سر');
       await office.desk.click('[data-act="archive-source"]');
       await office.desk.click('[data-act="save-file-sure"]');

@@ -43,7 +43,7 @@ set_tests_properties(connection_check PROPERTIES ENVIRONMENT SAWT_PROGRAM=$<TARG
 add_test(NAME built_in_pages COMMAND ${NODE} --test ${CMAKE_CURRENT_SOURCE_DIR}/pages_test.mjs)
 set_tests_properties(built_in_pages PROPERTIES ENVIRONMENT SAWT_PROGRAM=$<TARGET_FILE:sawt>)
 
-foreach(name following incomplete_folder language_fallback printed_keys scale_labels)
+foreach(name default_folder following incomplete_folder language_fallback printed_keys scale_labels)
   add_test(NAME ${name} COMMAND ${NODE} --test ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.mjs)
   set_tests_properties(${name} PROPERTIES ENVIRONMENT SAWT_PROGRAM=$<TARGET_FILE:sawt>)
 endforeach()

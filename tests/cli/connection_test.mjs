@@ -27,6 +27,7 @@ test('only another device at the tested address passes the check', async (t) => 
     connection_check: true,
     desktop_app: false,
     online_access: true,
+    backup: true,
     role: 'admin',
     workspaces: [{ id: 'default', name: '' }],
   });

@@ -1,6 +1,7 @@
 // The program under test, its commands, and temporary folders. server.mjs runs `sawt serve`.
 
 import { spawn, spawnSync } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -36,6 +37,12 @@ export function scratchFolder(parent = tmpdir()) {
   process.on('exit', remove);
   return { path, remove };
 }
+
+// A command without --data must not find the user's own workshops. The folder is created only if a command writes to it.
+const data_home = join(tmpdir(), `sawt-test-home-${randomUUID()}`);
+process.env.XDG_DATA_HOME = data_home;
+delete process.env.SAWT_DATA;
+process.once('exit', () => rmSync(data_home, { recursive: true, force: true }));
 
 /** A running command and its output so far. It is killed when this process exits. */
 export class ProgramProcess {

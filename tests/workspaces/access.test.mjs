@@ -39,7 +39,7 @@ const DECLARED = [
     [],
     names(`GET /metrics, GET /api/access, POST /api/workspaces, POST /api/workspaces/delete, POST /api/links,
       POST /api/links/revoke, GET /api/connection, POST /api/connection/address,
-      GET /api/online, POST /api/online, POST /api/sample`),
+      GET /api/online, POST /api/online, POST /api/sample, GET /api/app/backup.zip`),
   ],
   // For the workshop's own keys, which a manager gets with the list of workshops.
   [
@@ -54,7 +54,7 @@ const DECLARED = [
 const IGNORES_LINKS =
   names(`GET /api/number, GET /plan/CODE, GET /test, GET /CODE, GET /plain/CODE, GET images/*, POST hello,
   POST cast, POST questions, GET checkpoint, GET proof, GET consistency, GET transfers, GET export-progress, GET *,
-  GET /api/app, GET /api/app/open, POST /api/app/quit, GET /api/app/backup.zip, POST /api/app/restore/upload,
+  GET /api/app, GET /api/app/open, POST /api/app/quit, POST /api/app/restore/upload,
   POST /api/app/restore/check, POST /api/app/restore/apply, POST /api/app/restore/cancel`);
 
 const shortName = (route) => nameOf(route).replace('/api/workshops/CODE/', '');

@@ -17,7 +17,7 @@ import { timeoutSignal } from '../components/old_browsers.js';
 /** @typedef {Access & Activity & {title: T, sample: boolean, archived: boolean, created: number, rehearsal_of?: string, review_of?: string, workspace: string, planned?: string, group_work?: true}} Listed a viewer gets no `keys` */
 /** @typedef {string | Uint8Array<ArrayBuffer>} Body */
 /** @typedef {ReturnType<typeof createAdminApi>} AdminApi */
-/** @typedef {{workshops: Listed[], workspaces: Workspace[], role: 'admin' | 'manager' | 'viewer', label?: string, desktop_app?: boolean, connection_check?: boolean, online_access?: boolean}} Overview */
+/** @typedef {{workshops: Listed[], workspaces: Workspace[], role: 'admin' | 'manager' | 'viewer', label?: string, desktop_app?: boolean, backup?: boolean, connection_check?: boolean, online_access?: boolean}} Overview */
 /** @typedef {{workshops?: string[], url?: string, ssh?: string, remote_port?: number, command?: string, accept_address?: string}} OnlineSettings */
 /**
  * @typedef {object} OnlineState

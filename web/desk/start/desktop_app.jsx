@@ -1,4 +1,4 @@
-// The parts of the start page that only the desktop app has: Back up, Restore, Quit and the data folder.
+// The parts of the start page for the server's own computer: Back up, and the desktop app's Restore, Quit and data folder.
 
 import { useEffect, useRef } from 'preact/hooks';
 import { Button } from '../components/button.jsx';
@@ -12,8 +12,12 @@ import { openRestoreDialog } from './restore_dialog.jsx';
 export const AppButtons = ({ page }) => (
   <div class="row start-app">
     <Button act="backup" label={page.t('backup')} tone="quiet" run={() => openBackupDialog(page)} />
-    <Button act="restore" label={page.t('restore')} tone="quiet" run={() => openRestoreDialog(page)} />
-    <Button act="quit" label={page.t('app_quit')} tone="quiet" run={() => openQuitDialog(page)} />
+    {page.state.app && (
+      <>
+        <Button act="restore" label={page.t('restore')} tone="quiet" run={() => openRestoreDialog(page)} />
+        <Button act="quit" label={page.t('app_quit')} tone="quiet" run={() => openQuitDialog(page)} />
+      </>
+    )}
   </div>
 );
 

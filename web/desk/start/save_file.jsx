@@ -22,18 +22,20 @@ export const openTemplateDialog = (page, workshop) =>
 function SaveDialog({ page: { t, api, load }, workshop }) {
   const [passphrase, setPassphrase] = useState('');
   const [again, setAgain] = useState('');
+  const [encrypts, setEncrypts] = useState(true);
   const [is_shown, setShown] = useState(false);
   const [archives, setArchives] = useState(false);
   const [is_archived, setArchived] = useState(workshop.archived);
   async function run() {
-    if (westernDigits(passphrase) !== westernDigits(again)) throw new Error(t('file_passphrase_differs'));
+    if (encrypts && passphrase.trim() === '') throw new Error(t('file_passphrase_missing'));
+    if (encrypts && westernDigits(passphrase) !== westernDigits(again)) throw new Error(t('file_passphrase_differs'));
     // Archiving is an entry in the log. After saving, it would keep the file from coming back.
     if (archives && !is_archived) {
       await api.setArchived(workshop, true);
       setArchived(true);
       await load();
     }
-    await api.saveToFile(workshop, { passphrase });
+    await api.saveToFile(workshop, { passphrase: encrypts ? passphrase : '' });
   }
   const secret = { type: is_shown ? 'text' : 'password', autocomplete: 'new-password', spellcheck: false };
   return (
@@ -42,16 +44,21 @@ function SaveDialog({ page: { t, api, load }, workshop }) {
       <p class="start-warning" data-part="file-reveals">
         {t('file_reveals')}
       </p>
-      <TextField
-        {...secret}
-        label={t('file_passphrase')}
-        hint={t('file_passphrase_about')}
-        name="passphrase"
-        value={passphrase}
-        onChange={setPassphrase}
-      />
-      <TextField {...secret} label={t('file_passphrase_again')} name="again" value={again} onChange={setAgain} />
-      <Checkbox act="show-passphrase" label={t('file_passphrase_show')} checked={is_shown} onChange={setShown} />
+      <Checkbox act="encrypt-file" label={t('file_encrypt')} checked={encrypts} onChange={setEncrypts} />
+      {encrypts && (
+        <>
+          <TextField
+            {...secret}
+            label={t('file_passphrase')}
+            hint={t('file_passphrase_about')}
+            name="passphrase"
+            value={passphrase}
+            onChange={setPassphrase}
+          />
+          <TextField {...secret} label={t('file_passphrase_again')} name="again" value={again} onChange={setAgain} />
+          <Checkbox act="show-passphrase" label={t('file_passphrase_show')} checked={is_shown} onChange={setShown} />
+        </>
+      )}
       {!is_archived && (
         <Checkbox act="archive-source" label={t('file_archive_here')} checked={archives} onChange={setArchives} />
       )}

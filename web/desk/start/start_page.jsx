@@ -60,7 +60,7 @@ export function openStartPage({ root, key, i18n, theme }) {
 /** @param {{page: StartPage, theme: Theme}} props */
 function Page({ page, theme }) {
   const { t } = page,
-    { workshops, workspaces, role, label, app, connection, problem, is_gone } = page.state,
+    { workshops, workspaces, role, label, app, can_back_up, connection, problem, is_gone } = page.state,
     is_dark = theme.current === 'dark',
     few = hasSeveral(page) || page.state.place.view === 'projects' ? [] : (workshops ?? []),
     has_side = !!workshops && workspaces.length > 1;
@@ -77,7 +77,7 @@ function Page({ page, theme }) {
           {t('sawt')} <span class="start-tagline soft">{t('start_tagline')}</span>
         </h1>
         {workshops && role !== 'admin' && <Chip data-part="link" text={t(`access_as_${role}`, { label })} />}
-        {app && <AppButtons page={page} />}
+        {can_back_up && <AppButtons page={page} />}
         <HelpLink topic="start" />
         <LanguageSelect />
         <Menu

@@ -13,6 +13,7 @@ import { watchServer } from './server_watch.js';
  * @property {string} label of the access link
  * @property {Place} place
  * @property {import('./admin_api.js').AppStatus | null} app
+ * @property {boolean} can_back_up
  * @property {import('./admin_api.js').Connection | null} connection
  * @property {import('./admin_api.js').Online | null} online null on a server with a public address of its own
  * @property {string} problem
@@ -48,6 +49,7 @@ export function createStartPage(i18n, key) {
     label: '',
     place: placeInAddress(),
     app: null,
+    can_back_up: false,
     connection: null,
     online: null,
     problem: '',
@@ -91,6 +93,7 @@ export function createStartPage(i18n, key) {
         role,
         label = '',
         desktop_app,
+        backup: can_back_up = false,
         connection_check,
         online_access,
       } = await api.overview();
@@ -103,7 +106,7 @@ export function createStartPage(i18n, key) {
       if (role !== 'viewer') rememberHome();
       const is_known = workspaces.some(({ id }) => id === state.place.workspace),
         place = is_known ? state.place : { ...state.place, workspace: '' };
-      return change({ workshops, workspaces, role, label, place, app, connection, online, problem: '' });
+      return change({ workshops, workspaces, role, label, place, app, can_back_up, connection, online, problem: '' });
     } catch (error) {
       const { message, reason } = /** @type {import('./admin_api.js').ApiError} */ (error);
       if (reason === 'wrong-key') return change({ problem: message, workshops: null });
