@@ -22,7 +22,7 @@ RUN apt-get update -qq && apt-get upgrade -qq -y \
 COPY --from=build /src/build/image/copyright /usr/share/doc/sawt/copyright
 COPY --from=build /src/build/image/sawt /usr/bin/sawt
 USER 1000:1000
-ENV HOME=/data TMPDIR=/data SAWT_DATA=/data SAWT_SERVICE=true
+ENV HOME=/data TMPDIR=/data SAWT_DATA=/data SAWT_NO_KEYS=true
 VOLUME /data
 EXPOSE 8080
 ENTRYPOINT ["/usr/bin/sawt"]

@@ -132,7 +132,7 @@ int serve(const serve_options& with, const desktop_hooks* desktop) {
     const auto wifi_password = wifi_password_of(with);
     const auto* password = std::get_if<std::string>(&wifi_password);
     if (password == nullptr) return fail(2, std::get<text_problem>(wifi_password).text);
-    const bool is_service = with.is_service || platform::prints_into_journal();
+    const bool is_service = with.no_keys || platform::prints_into_journal();
     if (is_service) platform::ignore_reload_signal();  // until it serves
     platform::ignore_write_signals();
     if (const auto share = check_network_folder(with)) {

@@ -89,8 +89,8 @@ void add_serve_command(CLI::App& app, int argc, char** argv, int& status) {
         ->check(CLI::Range(1, 256));
     serving->add_flag("--print-keys", served.print_keys,
         "Print the links and access keys even if output is not a terminal; otherwise `sawt keys` prints them");
-    serving->add_flag("--service", served.is_service,
-        "Run as a service: survive SIGHUP, let the computer sleep, and treat a terminal as a log");
+    serving->add_flag("--no-keys", served.no_keys,
+        "Run as a service: print no access keys even to a terminal, survive SIGHUP, and let the computer sleep");
     serving
         ->add_option("--phone-tallies", served.phone_tallies,
             "Maximum live result updates per second on phones; the projector is not limited by this")

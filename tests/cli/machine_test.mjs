@@ -101,7 +101,7 @@ test('the server runs and says why if sleep cannot be inhibited', async (t) => {
 
 test('a service does not inhibit sleep', async (t) => {
   const folder = withInhibitor(': >asked');
-  assert.ok((await serve(t, folder, { words: ['--service'] })).isReady());
+  assert.ok((await serve(t, folder, { words: ['--no-keys'] })).isReady());
   assert.equal(existsSync(join(folder, 'asked')), false);
 });
 

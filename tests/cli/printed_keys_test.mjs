@@ -48,17 +48,17 @@ test('redirected output has no key, but a command that prints the links', async 
 });
 
 test('--print-keys prints them into a pipe, also for a service', async (t) => {
-  for (const args of [[], ['--service']]) assert.ok((await servedIntoPipe(t, '--print-keys', ...args)).ready.admin_key);
+  for (const args of [[], ['--no-keys']]) assert.ok((await servedIntoPipe(t, '--print-keys', ...args)).ready.admin_key);
 });
 
 test('a terminal gets the keys, unless it belongs to a service', async (t) => {
   assert.equal(await showsKeyOnTerminal(t, ''), true);
-  assert.equal(await showsKeyOnTerminal(t, '--service'), false);
+  assert.equal(await showsKeyOnTerminal(t, '--no-keys'), false);
 });
 
 test('only a service survives SIGHUP', async (t) => {
   assert.equal((await (await servedIntoPipe(t)).server.end('SIGHUP')).signal, 'SIGHUP');
-  const { server } = await servedIntoPipe(t, '--service');
+  const { server } = await servedIntoPipe(t, '--no-keys');
   server.child.kill('SIGHUP');
   await until('the signal is handled', () => /no certificate to reload/.test(server.stderr));
   assert.equal((await server.end('SIGTERM')).code, 0);

@@ -236,7 +236,7 @@ describe('an operator', () => {
       file = certificate(path, 'old'),
       env = {
         SAWT_DATA: join(path, 'data'),
-        SAWT_SERVICE: 'true',
+        SAWT_NO_KEYS: 'true',
         SAWT_PRINT_KEYS: '',
         SAWT_PUBLIC_URL: publicUrl,
         SAWT_TLS_CERT: file,

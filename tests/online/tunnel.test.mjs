@@ -150,7 +150,7 @@ test('sawt-public takes a domain, and ends with HTTPS and the link of the start 
 
   const done = setUp(DOMAIN);
   await until('the services are started', () => existsSync(`${FOLDER}/restart`));
-  host.run(['sh', '-ac', '. /etc/default/sawt; exec sawt serve --service'], env);
+  host.run(['sh', '-ac', '. /etc/default/sawt; exec sawt serve --no-keys'], env);
   host.startCaddy('/etc/caddy/Caddyfile');
   const { status, text } = await done;
   assert.equal(status, 0, text);
