@@ -33,8 +33,8 @@ struct serve_options : log_options {
     bool allow_network_folder = false;
     bool new_log_key = false;
     bool print_keys = false;  // also where output is not a terminal
-    bool no_keys = false;  // it runs as a service
-    unsigned threads = 0;  // 0: one a core
+    bool no_keys = false;     // it runs as a service
+    unsigned threads = 0;     // 0: one a core
     int phone_tallies = 3;
     std::uint32_t messages_in_10_s = 200;
     std::string public_url;

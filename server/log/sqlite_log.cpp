@@ -6,6 +6,7 @@
 #include "server/log/sqlite_file.hpp"
 #include "server/log/sqlite_reader.hpp"
 #include "server/log/sqlite_writer.hpp"
+#include "server/log/upgrade_copy.hpp"
 
 #include <mutex>
 #include <optional>
@@ -76,7 +77,9 @@ public:
 
     boost::system::error_code take_out(const std::string& workshop) override {
         if (!writer_) return errc::make_error_code(errc::read_only_file_system);
-        return writer_->take_out(workshop);
+        if (const auto failed = writer_->take_out(workshop)) return failed;
+        remove_upgrade_copy_with(file_.parent_path(), workshop);
+        return {};
     }
 
     boost::system::error_code import_workshop(const workshop_import& from) override {

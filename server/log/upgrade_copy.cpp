@@ -6,6 +6,7 @@
 
 #include <sawt/log_format.hpp>
 
+#include <algorithm>
 #include <chrono>
 #include <fstream>
 #include <string>
@@ -44,7 +45,19 @@ void remove_upgrade_copies(const fs::path& folder) {
     for (const fs::path& one : copies) fs::remove_all(one, ignored);
 }
 
+bool has_workshop(const fs::path& copy, const std::string& code) {
+    const auto opened = open_sqlite_log(copy, access::read_only);
+    const auto* stored = std::get_if<std::unique_ptr<event_log>>(&opened);
+    if (stored == nullptr) return false;
+    const auto workshops = (*stored)->workshops();
+    return workshops && std::ranges::contains(*workshops, code, &workshop_record::code);
+}
+
 }  // namespace
+
+void remove_upgrade_copy_with(const fs::path& folder, const std::string& workshop) {
+    if (has_workshop(folder / upgrade_copy_name, workshop)) remove_upgrade_copies(folder);
+}
 
 std::variant<fs::path, open_problem> copy_before_upgrade(const fs::path& data_folder) {
     std::error_code failed;

@@ -114,6 +114,19 @@ test('the folder of an earlier release is copied once before it is written to, a
   assert.equal(existsSync(copy), false);
 });
 
+test('deleting a workshop removes the copy that has it, and no other', async (t) => {
+  const { path, run_data, runOldRelease } = user(),
+    copy = join(run_data, 'before-upgrade');
+  runOldRelease();
+  const codes = await served(t, ['--data', run_data, writeAgenda(path)]),
+    added = codes.find((code) => logOf(code, copy) === '');
+  for (const code of [added, codes[0]]) {
+    const args = ['--data', run_data, '--output', join(path, `${code}.jsonl`), '--again', code];
+    assert.equal(runCommand(['take-out', code, ...args]).status, 0);
+    assert.equal(existsSync(copy), code === added);
+  }
+});
+
 test('Back up is offered to the admin on the same computer, and its file can be served', async (t) => {
   const { path } = scratchFolder(),
     data = join(path, 'data'),
