@@ -136,6 +136,34 @@ inEachEngine(
       await desk.seesStatus('closed');
     });
 
+    test('is one press on iOS too, where every tap has a click count of 1', async (t) => {
+      const running = await server(t, agendaOf([poll('only', { decides: true })])),
+        [voter] = await voters(t, running, [null, null]),
+        remote = await facilitator(t, running),
+        desk = new Desk(await (await place.context(t)).page()),
+        commands = await recordCommands(desk.page);
+      await remote.act('open', { item: 'only' });
+      voter.cast('only', { choice: 'a' });
+      await voter.settled();
+      await desk.page.open(running.address('desk'));
+      await offers(desk, 'close');
+      const start = Date.now() / 1000;
+      /** The events carry their own times, so a busy computer does not stretch the interval. */
+      async function tapsAt(seconds) {
+        const { x, y, width, height } = await desk.page.raw.locator('.acts-main > .button').boundingBox(),
+          tap = { x: x + width / 2, y: y + height / 2, button: 'left', clickCount: 1, timestamp: start + seconds };
+        for (const type of ['mousePressed', 'mouseReleased'])
+          await desk.page.protocol.send('Input.dispatchMouseEvent', { type, ...tap });
+        await settle(desk.page);
+      }
+      await tapsAt(0);
+      await offers(desk, 'cancel-close');
+      await tapsAt(0.15);
+      assert.deepEqual(commands(), []);
+      await tapsAt(1);
+      await desk.seesStatus('closed');
+    });
+
     test('does not press what the first click brings under the pointer', async (t) => {
       const running = await server(
           t,

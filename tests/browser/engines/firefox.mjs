@@ -4,6 +4,7 @@ import { lanName, need } from '../../support/packages.mjs';
 import { timeLimit } from '../../support/time_limit.mjs';
 import { until } from '../../support/until.mjs';
 import { browserPath } from './browser_path.mjs';
+import { hover } from './hover.mjs';
 
 const puppeteer = need('puppeteer-core');
 
@@ -94,6 +95,7 @@ class Page {
   async click(selector) {
     for (let attempt = 0; attempt < CLICK_ATTEMPTS; attempt++) {
       const at = await until(`${selector} takes a click`, () => this.eval(clickable, selector), { timeoutMs: 20_000 });
+      await this.eval(hover);
       await this.eval(blockMissedClick, selector, at);
       await this.raw.mouse.click(...at);
       // A click that leaves or closes the page has not missed.

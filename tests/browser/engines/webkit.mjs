@@ -9,6 +9,7 @@ import { join } from 'node:path';
 
 import { lanName } from '../../support/packages.mjs';
 import { until } from '../../support/until.mjs';
+import { hover } from './hover.mjs';
 
 // WebKitGTK takes its language from the locale's name, so the one locale that every system has is given an Arabic name.
 const LOCALE = 'ar_EG.UTF-8';
@@ -91,7 +92,9 @@ class Page {
     await until(
       `${selector} takes a click`,
       async () => {
-        await this.#command('POST', `/element/${await this.#element(selector)}/click`, {}).catch(async (error) => {
+        const element = await this.#element(selector);
+        await this.eval(hover);
+        await this.#command('POST', `/element/${element}/click`, {}).catch(async (error) => {
           // The driver does not scroll an element out from under a sticky footer.
           await this.eval((where) => document.querySelector(where)?.scrollIntoView({ block: 'center' }), selector);
           throw error;
@@ -103,6 +106,7 @@ class Page {
   }
 
   async clickAt(x, y) {
+    await this.eval(hover);
     const actions = [
       { type: 'pointerMove', x: Math.round(x), y: Math.round(y), origin: 'viewport' },
       { type: 'pointerDown', button: 0 },

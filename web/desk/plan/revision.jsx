@@ -3,6 +3,7 @@
 import { useState } from 'preact/hooks';
 import { ButtonRow } from '../components/button.jsx';
 import { Checkbox } from '../components/fields.jsx';
+import { isSecondClick } from '../components/second_click.js';
 import { ErrorText } from '../components/text.jsx';
 import { isCommitment } from './commitments.js';
 import { useKeptText, usePlan, useTask } from './context.js';
@@ -118,7 +119,7 @@ export function HeldChanges({ row, fields, readings = 0 }) {
 }
 
 /** The second click would press whichever button has taken the place of the first. @param {MouseEvent} event */
-const ignoreDoubleClick = (event) => event.detail > 1 && event.stopPropagation();
+const ignoreDoubleClick = (event) => isSecondClick(event) && event.stopPropagation();
 
 /**
  * A button that changes the plan at once, or first asks for a reason.

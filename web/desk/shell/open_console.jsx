@@ -17,6 +17,7 @@ import { createImageStore } from '../images/image_store.js';
 import { eraseDraftsAtClose } from '../paper/drafts.js';
 import { sendPlanDrafts } from '../plan/context.js';
 import { createEditor } from '../prepare/editor.js';
+import { watchTaps } from '../components/second_click.js';
 import { ignoreDoubleClicksOnMainButton } from '../present/double_click.js';
 import { loadStockTexts, stockMessage } from '../editor/stock_texts.js';
 import { createQuestionList } from '../questions/question_list.js';
@@ -204,6 +205,7 @@ export function openConsole({ root, code, key, i18n, storage, theme }) {
   }, TICK_MS);
   setInterval(() => socket.send({ type: PING, t: performance.now() }), PING_EVERY_MS);
   answerPresses(code, listenToKeys(desk));
+  watchTaps();
   ignoreDoubleClicksOnMainButton();
   watchFileDrops(desk);
   eraseDraftsAtClose(desk);
