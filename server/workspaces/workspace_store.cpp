@@ -2,6 +2,7 @@
 
 #include "server/transfer/key_generation.hpp"
 
+#include <nlohmann/json.hpp>
 #include <sodium.h>
 
 #include <algorithm>
@@ -27,6 +28,18 @@ std::string without_old_access(const std::string& secrets, std::int64_t now_ms) 
     metadata.watch_links.clear();
     const core::page_keys fresh{random_page_key(), random_page_key(), random_page_key()};
     return transfer::with_revocation(core::with_metadata(transfer::with_reset_keys(secrets, fresh, now_ms), metadata));
+}
+
+// The first entry says so. A workshop whose log cannot be read counts as no rehearsal.
+bool is_rehearsal_of(const log::event_log& from, const std::string& code, const std::string& original) {
+    bool is_rehearsal = false;
+    const auto read = from.follow(code, 1, 1, [&](log::stored_entry&& first) {
+        if (!first.line.contains("rehearsal_of")) return;
+        const auto entry = nlohmann::json::parse(first.line, nullptr, false);
+        const nlohmann::json::json_pointer member("/agenda/rehearsal_of");
+        is_rehearsal = entry.contains(member) && entry.at(member) == original;
+    });
+    return read.has_value() && is_rehearsal;
 }
 
 maybe_problem set_name(directory& all, const std::string& id, std::string_view typed) {
@@ -188,13 +201,26 @@ maybe_problem workspace_store::move_workshop(
     const std::string& code, const std::string& workspace_id, std::int64_t now_ms) {
     const auto all = current();
     if (all->find_workspace(workspace_id) == nullptr) return store_problem{"unknown-workspace"};
-    return change_secrets(code, [&](std::string secrets) {
+    const auto move = [&](std::string secrets) {
         const std::string from = core::read_metadata(secrets).workspace;
         if (from != workspace_id && all->has_manager(from)) secrets = without_old_access(secrets, now_ms);
         core::workshop_metadata metadata = core::read_metadata(secrets);
         metadata.workspace = workspace_id;
         return core::with_metadata(secrets, metadata);
-    });
+    };
+    const auto records = log_.workshops();
+    if (!records) return storage_failure(records.error());
+    const auto original = std::ranges::find(*records, code, &log::workshop_record::code);
+    if (original == records->end()) return store_problem{"unknown-workshop"};
+    const std::string old_workspace = core::read_metadata(original->secrets).workspace;
+    // The rehearsals go first, so that an interrupted move can be repeated.
+    for (const log::workshop_record& one : *records) {
+        if (core::read_metadata(one.secrets).workspace != old_workspace || !is_rehearsal_of(log_, one.code, code))
+            continue;
+        auto problem = change_secrets(one.code, move);
+        if (problem && problem->storage) return problem;  // otherwise it was deleted meanwhile
+    }
+    return change_secrets(code, move);
 }
 
 maybe_problem workspace_store::change_metadata(

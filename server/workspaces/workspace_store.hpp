@@ -51,6 +51,7 @@ public:
     maybe_problem revoke_link(const std::string& id, std::int64_t now_ms);
 
     // If the workshop leaves a workspace that has a manager, its keys and watch links are replaced in the same way.
+    // Its rehearsals in that workspace move with it.
     maybe_problem move_workshop(const std::string& code, const std::string& workspace_id, std::int64_t now_ms);
 
     // Nothing is stored if `change` returns a problem. It must be quick.

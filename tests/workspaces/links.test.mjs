@@ -61,6 +61,20 @@ test('a manager cannot copy, import over, move or place a workshop outside their
   assert.deepEqual(await outcome(call(theirs, 'cards')), [401, 'wrong-key'], 'the old manager knew this key');
 });
 
+test('a workshop that is moved takes its rehearsal along, and no other copy', async (t) => {
+  const { ready } = await emptyServer(t),
+    [leather, stone] = [await addWorkspace(ready, 'Leather'), await addWorkspace(ready, 'Stone')],
+    manager = using(ready, leather.manager),
+    codesOf = async (link) => (await listed(using(ready, link))).map(({ code }) => code).sort(),
+    original = await create(manager, clusterAgenda('Leather')),
+    rehearsal = await create(manager, { copy: original.code, rehearsal: true }),
+    copy = await create(manager, { copy: original.code });
+  await api(ready, `workshops/${original.code}/details`, { workspace: stone.id });
+  assert.deepEqual(await codesOf(leather.manager), [copy.code]);
+  assert.deepEqual(await codesOf(stone.manager), [original.code, rehearsal.code].sort());
+  assert.deepEqual(await outcome(call(rehearsal, 'cards')), [401, 'wrong-key']);
+});
+
 test('wrong requests are refused with their cause', async (t) => {
   const { ready } = await emptyServer(t),
     { id } = await addWorkspace(ready, 'Leather'),
