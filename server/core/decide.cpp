@@ -1,6 +1,7 @@
 #include "server/core/decide.hpp"
 
 #include "server/core/identity.hpp"
+#include "server/disclosure/hidden_answers.hpp"
 #include "server/disclosure/rules.hpp"
 #include "server/record/plan/register_command.hpp"
 #include "server/record/state/command_table.hpp"
@@ -174,6 +175,9 @@ event ballot_of(const workshop& state, actor who, cast asked) {
         cleaned && asked.ballot.size() <= cleaned->size() + unknown_bytes_max)
         asked.ballot = *std::move(cleaned);
     if (is_table) who.voter = table_in(asked.ballot);
+    if (const vote_round* round = is_table ? it->round(asked.round) : nullptr)
+        asked.ballot = disclosure::restore_hidden_answers(
+            *round, who.voter.substr(voter_of_table("").size()), std::move(asked.ballot));
     return ballot_cast{std::move(asked.id), std::move(asked.item), asked.round, std::move(who.voter),
         std::move(who.group), channel, std::move(asked.ballot)};
 }

@@ -157,7 +157,7 @@ std::string newest_ballot(
     if (own->entry == 0)
         return one + R"(,"id":"","entry":0,"ballot":{"table":")" + voter.substr(voter_of_table("").size()) +
             R"(","sheets":[]}})";
-    decrypted_ballot says{std::string(own->id), std::string(own->ballot)};
+    decrypted_ballot says{std::string(own->id), own->ballot};
     if (const round_id round{item, own->round}; !own->sealed.empty() && keys != nullptr && keys->contains(round))
         says = decrypt(round, voter, own->sealed, keys->at(round));
     if (is_id(says.id)) {

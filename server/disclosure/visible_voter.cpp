@@ -1,5 +1,6 @@
 #include "server/disclosure/visible_voter.hpp"
 
+#include "server/disclosure/hidden_answers.hpp"
 #include "server/disclosure/rules.hpp"
 #include "server/record/state/project_editing.hpp"
 
@@ -16,8 +17,8 @@ sheet_edits edits_of_sheet(const vote_round& round, const std::string& voter) {
     edits.last = last_edit_of_table(round, table);
     for (const auto& [id, edit] : round.edits)
         if (table_of_project(id) == table)
-            edits.all.push_back(
-                {static_cast<std::size_t>(id.back() - '1'), edit.corrected, edit.hidden_answers, edit.is_hidden});
+            edits.all.push_back({static_cast<std::size_t>(id.back() - '1'), visible_corrections(edit),
+                edit.hidden_answers, edit.is_hidden});
     return edits;
 }
 
@@ -45,7 +46,7 @@ std::optional<own_ballot> visible_voter::ballot(std::string_view item, const std
     own.padded_bytes = padded_ballot_bytes(it->plan);
     if (!round.is_sealed) {
         own.id = kept->id;
-        own.ballot = kept->ballot;
+        own.ballot = blank_hidden_answers(round, kept->ballot);
     } else if (it->plan.ballots != secrecy::secret) {
         own.sealed = kept->ballot;
     }

@@ -17,8 +17,8 @@ struct own_entry {
 
 // An edit as the phones of a working group see it.
 struct sheet_edit {
-    std::size_t position = 0;  // on the sheet, from 0
-    const project_answers& corrected;
+    std::size_t position = 0;   // on the sheet, from 0
+    project_answers corrected;  // without hidden answers
     const std::set<std::string>& hidden_answers;
     bool is_hidden = false;
 };
@@ -33,7 +33,7 @@ struct own_ballot {
     entry_number entry = 0;  // 0 if a working group has edits but no ballot
     hash leaf{};
     std::string_view id{};
-    std::string_view ballot{};     // canonical JSON; "" if it is withheld, and then so is the id
+    std::string ballot{};          // canonical JSON; "" if it is withheld, and then so is the id
     sheet_edits edits{};           // of a working group
     std::size_t padded_bytes = 0;  // the length that hides that of `ballot`
     std::string_view sealed{};     // an anonymous ballot, which may be decrypted for its voter
@@ -53,7 +53,7 @@ public:
     // client must not be given the voter's token.
     bool sees_history() const { return sees_history_; }
 
-    // The ballot in the item's current round. A secret choice is withheld.
+    // The ballot in the item's current round. A secret choice is withheld, and so are a working group's hidden answers.
     std::optional<own_ballot> ballot(std::string_view item, const std::string& voter) const;
     std::vector<own_entry> entries(std::string_view item, const std::string& voter) const;
     bool has_voted_since(std::string_view item, const std::string& voter, entry_number entry) const;

@@ -121,6 +121,11 @@ private:
         entered_["table"] = field(here_.query, "table");
         const std::string action = field(entered_, "do");
         if (action == "back") return show(pages_->not_taken(vote(), entered_, {}));
+        // An answer may have been hidden or shown again since the form was drawn, without a new ballot.
+        if (form == "sheets")
+            if (const fields newest = fields_of(vote(), pages_->mine_in(vote()));
+                field(newest, "after") == field(entered_, "after"))
+                entered_ = joined(std::move(entered_), newest);
         read_paper read = ballot_in(say, vote(), entered_);
         const bool has_content = !read.ballot.is_null() || !read.fault.empty();
         if (action == "abstain" && has_content && text_at(vote(), "status") == "open")

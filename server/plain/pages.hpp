@@ -45,8 +45,9 @@ public:
     // The form for an audience question, with `notice` above what was entered.
     page question(const fields& entered, const std::string& notice) const;
 
-private:
     const json& mine_in(const json& vote) const { return at(at(welcome_, "mine"), text_at(vote, "id")); }
+
+private:
     const json& table_in(const json& vote) const { return with_id(at(vote, "options"), field(here_.query, "table")); }
     const json& on_wall() const { return item(text_at(at(workshop(), "stage"), "item")); }
     bool is_outside() const { return you().contains("outside") || needs_card(); }

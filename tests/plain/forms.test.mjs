@@ -292,6 +292,19 @@ test('what two at one table write at once is joined', async (t) => {
   assert.deepEqual([table, sheets], ['2', [{ what: 'A lab', by, cost: 'c' }, { step: 'Ask' }]]);
 });
 
+test('a hidden answer is not on the form, and survives it even if it is shown again meanwhile', async (t) => {
+  const tables = { method: 'sheets', options: [{ id: '1', text: 'Tanning' }] },
+    { running, desk, last } = await hall(t, withVote(tables), 'one'),
+    openForm = async () => (await (await join(running)).follow('table=1')).follow('show=paper');
+  await (await openForm()).send({ 's:0:what': 'A lab', 's:0:lead': 'Sample lead' });
+  const { entry } = await desk.act('project', { item: 'one', option: '1-1', set: { hidden: ['lead'] } }),
+    form = await openForm();
+  assert.doesNotMatch(JSON.stringify(form.controls), /Sample lead/);
+  await desk.act('project', { item: 'one', option: '1-1', base: entry, set: { hidden: [] } });
+  await form.send({ 's:0:step': 'Ask' });
+  assert.deepEqual((await last()).ballot.sheets, [{ what: 'A lab', lead: 'Sample lead', step: 'Ask' }]);
+});
+
 test('a table may give an exact cost instead of a range', async (t) => {
   const tables = { method: 'sheets', options: [{ id: '1', text: 'Tanning' }], params: { costs: [100, 500] } },
     { running, last } = await hall(t, withVote(tables), 'one'),

@@ -162,3 +162,34 @@ test('an option loses its text with its project, and its detail with the project
     ['[… 1] -', 'Lab -', 'Shop Chamber'],
   );
 });
+
+test('a working group’s phones do not get its hidden answers, and returning the blanks keeps them', async (t) => {
+  const day = await openWorkshop(t, [poll('tables', { method: 'sheets' })], [{}]),
+    sheets = [{ what: 'Fair', lead: 'Sample 0000123456' }, { what: 'Sample insult' }];
+  async function atTable() {
+    const phone = await connect(day.server, { table: 'a', also: ['tables'] });
+    t.after(phone.close);
+    return phone;
+  }
+  await day.act('open', { item: 'tables' });
+  const writer = await atTable(),
+    write = (ballot) => writer.cast('tables', { table: 'a', ...ballot }),
+    edit = (option, set, base = 0) => day.act('project', { item: 'tables', option, base, set }),
+    first = await write({ after: 0, sheets }),
+    lead = await edit('a-1', { lead: 'Corrected 0000123456', hidden: ['lead'] }),
+    project = await edit('a-2', { hidden: true }),
+    visitor = await atTable();
+  assert.deepEqual(visitor.welcome.mine.tables.ballot.sheets, [{ what: 'Fair' }, {}]);
+
+  const overtaken = await visitor.cast('tables', { table: 'a', after: 0, sheets: [{ what: 'Late' }] });
+  assert.equal(overtaken.reason, 'overtaken');
+  const second = await write({ after: first.entry, seen: project.entry, sheets: [{ what: 'A fair', lead: ' ' }] });
+  const update = await visitor.next(({ type, mine }) => type === 'sheet' && mine.entry === second.entry);
+  assert.doesNotMatch(JSON.stringify([visitor.welcome, overtaken, update]), /123456|insult/);
+
+  await edit('a-1', { hidden: [] }, lead.entry);
+  await edit('a-2', { hidden: false }, project.entry);
+  const { ballot, edits } = (await atTable()).welcome.mine.tables;
+  assert.deepEqual(ballot.sheets, [{ ...sheets[0], what: 'A fair' }, sheets[1]]);
+  assert.deepEqual(edits.projects[0].corrected, { lead: 'Corrected 0000123456' });
+});

@@ -74,9 +74,10 @@ export function isHidden(edits, project, name) {
 export const edited = (stored, edits) =>
   written(
     sheetsOf(Math.max(stored.length, edits?.projects.length ?? 0), (project, name) => {
-      const text = edits?.projects[project]?.corrected?.[name] ?? answerIn(stored, project, name);
-      if (!isHidden(edits, project, name)) return text;
-      return text && name !== 'by' && name !== 'cost' ? '…' : '';
+      const edit = edits?.projects[project];
+      if (!isHidden(edits, project, name)) return edit?.corrected?.[name] ?? answerIn(stored, project, name);
+      // The server leaves hidden answers out, so nothing says which ones a hidden project has besides its title.
+      return (edit?.hidden === true ? name === 'what' : name !== 'by' && name !== 'cost') ? '…' : '';
     }),
   );
 
