@@ -363,6 +363,10 @@ std::string key_frame(std::string_view public_key) {
     return text + "}";
 }
 
+std::string collect_frame(const std::string& item, round_number round) {
+    return nlohmann::json{{"type", "collect"}, {"item", item}, {"round", round}}.dump();
+}
+
 std::string pong_frame(const ping& p, std::int64_t now_ms) {
     return R"({"type":"pong","t":)" + p.t + R"(,"now":)" + std::to_string(now_ms) + "}";
 }

@@ -102,6 +102,7 @@ std::string refused_frame(
     std::string_view id, std::string_view item, const refusal& why, language in, std::string_view mine = {});
 // The first message on an encrypted socket. `public_key` is in base64.
 std::string key_frame(std::string_view public_key);
+std::string collect_frame(const std::string& item, round_number round);
 std::string pong_frame(const ping& p, std::int64_t now_ms);
 
 // `retry_ms` absent: the client should not come back by itself.

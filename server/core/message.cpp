@@ -137,6 +137,7 @@ hello read_hello(const json& from) {
     if (from.contains("table") && !from["table"].is_null()) h.table = id_of(from, "table");
     if (const auto lang = maybe_text(from, "lang")) take_language(h, *lang);
     if (from.contains("also")) h.wants.also = items_of(from, "also");
+    if (from.contains("drafts")) h.drafts = items_of(from, "drafts");
     if (from.contains("since")) h.wants.since = whole_of(from, "since");
     h.wants.history = maybe_flag(from, "history").value_or(false);
     if (from.contains("screen")) h.screen = read_screen(from["screen"]);
@@ -223,7 +224,8 @@ act_request read_act(const json& from) {
     if (names("changes_meaning")) a.changes_meaning = maybe_flag(from, "changes_meaning").value_or(false);
     if (a.word) check_idea_length(*a.word, "word");
     for (const std::string& idea : a.texts) check_idea_length(idea, "each text in options");
-    return {std::move(a)};
+    const bool collects = a.what != deed::close || maybe_flag(from, "collect").value_or(true);
+    return {std::move(a), collects};
 }
 
 question_request read_question_request(deed what, const json& from) {
@@ -273,6 +275,7 @@ message read_of_type(const std::string& type, const json& from) {
     if (type == "board")
         return from.contains("item") ? board_subscription{id_of(from, "item"), whole_of(from, "round")}
                                      : board_subscription{};
+    if (type == "drafts") return draft_report{items_of(from, "items")};
     if (type == "rest") return rest{};
     if (type == "follow") return follow{maybe_text(from, "item").value_or("").empty() ? "" : id_of(from, "item")};
     if (type == "ping") {

@@ -54,6 +54,7 @@ struct hello {
     bool is_remote = false;                // came through the port for online access
     std::optional<std::string> watches{};  // came by a watch link: the vote that it is fixed to, or ""
     std::string lang_tag{};                // `lang` as it was sent, for choosing among the workshop's languages
+    std::vector<std::string> drafts{};     // as in draft_report
 };
 
 struct cast {
@@ -69,7 +70,8 @@ struct question_request {
 };
 
 struct act_request {
-    act what;  // `by`, `ends` and generated ids are decide's to fill in
+    act what;              // `by`, `ends` and generated ids are decide's to fill in
+    bool collects = true;  // a `close` first waits for the ballots that phones have ready
 };
 
 // Of the addresses that the desk is told, the one that the QR picture shall hold.
@@ -95,6 +97,11 @@ struct follow {
     std::string item;
 };
 
+// The open votes in which a voter has an unsent ballot that should count at the close.
+struct draft_report {
+    std::vector<std::string> items;
+};
+
 // What a console or an assistant is working on; nothing once the work has ended.
 struct working {
     std::optional<disclosure::work_report> work;
@@ -114,7 +121,7 @@ struct bad_message {
 };
 
 using message = std::variant<hello, cast, act_request, address_choice, arrivals_request, ping, rest, bad_message,
-    question_request, follow, working, board_subscription>;
+    question_request, follow, working, board_subscription, draft_report>;
 
 message read_message(std::string_view text);
 

@@ -49,6 +49,10 @@ void room::say(member_id from, core::message says, std::int64_t now_ms) {
         return out_.reply(from, admission_.arrivals_answer(who, *wish));
     if (auto* report = std::get_if<core::working>(&says)) return take_work(from, who, std::move(*report));
     if (const auto* wish = std::get_if<core::board_subscription>(&says)) return boards_.subscribe(from, who, *wish);
+    if (const auto* held = std::get_if<core::draft_report>(&says)) {
+        if (who.as == role::voter) drafts_.report(from, held->items);
+        return;
+    }
     if (const auto* beat = std::get_if<core::ping>(&says)) return out_.reply(from, core::pong_frame(*beat, now_ms));
     if (std::holds_alternative<core::rest>(says)) return;    // the affair of its socket: who rests is still here
     if (std::holds_alternative<core::follow>(says)) return;  // handled by its session
@@ -184,6 +188,7 @@ void room::take_act(member_id id, member& who, const core::act_request& asked, s
             (now_ms + 999) / 1000, out_.random(), pool_.open_box(state_.find(asked.what.item)));
     if (const auto* why = std::get_if<refusal>(&decided)) return members_.refuse(id, question->what(), *why);
     if (who.waiting > waiting_max) return members_.refuse(id, question->what(), {reason::too_busy, "", {}});
+    if (awaits_drafts(id, who, asked, now_ms)) return;
     if (const auto why = secrets_.check_key(std::get<event>(decided)))
         return members_.refuse(id, question->what(), *why);
     if (secrets_.awaits_key(std::get<event>(decided), id, asked)) return;
@@ -191,6 +196,29 @@ void room::take_act(member_id id, member& who, const core::act_request& asked, s
         return members_.refuse(id, question->what(), {reason::not_saving, "", {}});
     event done = members_.with_heads(std::get<event>(std::move(decided)));
     pending_.propose(log::keyed(std::move(done)), id, whole_minute(now_ms / 1000));
+}
+
+// Later commands wait too, because they may rely on the close.
+bool room::awaits_drafts(member_id id, member& who, const core::act_request& asked, std::int64_t now_ms) {
+    if (asked.what.what != deed::close || !asked.collects || !drafts_.delays_close(asked.what.item, now_ms))
+        return false;
+    --who.waiting;
+    pending_.deferred().push_front({id, {asked.what, false}});
+    pending_.hold_acts();
+    collecting_ = asked.what.item;
+    return true;
+}
+
+void room::collect_drafts(std::int64_t now_ms) {
+    if (!collecting_.empty() && !drafts_.delays_close(collecting_, now_ms)) {
+        collecting_.clear();
+        pending_.release_acts();
+    }
+    drafts_.ask_holders(now_ms, [&](member_id holder, const std::string& text) {
+        if (polls_.contains(holder)) return answer_poll_with(holder, text, now_ms);
+        out_.reply(holder, text);
+        return true;
+    });
 }
 
 void room::take_deferred(std::int64_t now_ms) {
@@ -222,6 +250,7 @@ void room::apply(const flight& what, const log::placed& place, std::int64_t now_
     if (did.done || did.opened) last_act_ = place.at.number;
     if (has_effect(did, command_flag::starts_or_ends_voting)) members_.forget_casters();
     if (did.done == deed::close) members_.forget_cut_off();
+    if (did.done == deed::close || did.done == deed::open) drafts_.end(done->item);
     if (did.done == deed::card_mode) members_.watch(true);
     if (regroups && did.done) members_.regroup(groups);
     if (did.done == deed::reset) dismiss_voters();
@@ -311,6 +340,7 @@ void room::close_ended(std::int64_t now_ms) {
         auto decided = core::decide_countdown(state_, *it);
         if (!std::holds_alternative<event>(decided)) continue;
         if (pending_.find(once_of(std::get<event>(decided))) != nullptr) continue;
+        if (drafts_.delays_close(it->plan.id, now_ms)) continue;
         event done = members_.with_heads(std::get<event>(std::move(decided)));
         pending_.propose(log::keyed(std::move(done)), {}, whole_minute(now_ms / 1000));
     }
@@ -319,8 +349,9 @@ void room::close_ended(std::int64_t now_ms) {
 void room::tick(std::int64_t now_ms) {
     log_.tick(!pending_.empty() || secrets_.is_saving_key(), now_ms);
     note_saving(now_ms);
+    if (!log_.is_paused()) close_ended(now_ms);
+    collect_drafts(now_ms);
     if (!log_.is_paused()) {
-        close_ended(now_ms);
         secrets_.open_more(now_ms);
         secrets_.drop_keys(now_ms);
         admission_.tell_turned_away(now_ms);
@@ -364,7 +395,7 @@ void room::counted(const count_key& of, round_result result, std::int64_t took_u
 }
 
 bool room::idle() const {
-    if (!sorted_.empty() || counts_.has_postponed_count()) return false;
+    if (!sorted_.empty() || counts_.has_postponed_count() || !drafts_.idle() || !collecting_.empty()) return false;
     if (!members_.empty() || has_news() || !pending_.empty() || !secrets_.idle() || !admission_.idle()) return false;
     return std::none_of(
         state_.items().begin(), state_.items().end(), [](const auto& it) { return it->ends.has_value(); });

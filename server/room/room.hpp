@@ -8,6 +8,7 @@
 #include "server/room/board_feed.hpp"
 #include "server/room/broadcaster.hpp"
 #include "server/room/card_claims.hpp"
+#include "server/room/draft_collection.hpp"
 #include "server/room/pace.hpp"
 #include "server/room/question_feed.hpp"
 #include "server/room/secret_rounds.hpp"
@@ -155,6 +156,9 @@ private:
     void take_cast(member_id id, member& who, core::cast asked, std::int64_t now_ms);
     void take_act(member_id id, member& who, const core::act_request& asked, std::int64_t now_ms);
     void take_deferred(std::int64_t now_ms);
+    bool awaits_drafts(member_id id, member& who, const core::act_request& asked, std::int64_t now_ms);
+    void collect_drafts(std::int64_t now_ms);
+    bool answer_poll_with(member_id id, const std::string& text, std::int64_t now_ms);
     bool answer_if_known(member_id who, const std::shared_ptr<const keyed_event>& asked);
     void note_saving(std::int64_t now_ms);
     void apply(const flight& what, const log::placed& place, std::int64_t now_ms);
@@ -191,6 +195,8 @@ private:
     card_claims claims_{state_, who_is_who_, log_, pending_, members_};
     question_feed questions_{state_, who_is_who_, members_, out_};
     board_feed boards_{state_, pool_, members_, out_};
+    draft_collection drafts_{state_};
+    std::string collecting_;     // the item whose `close` is deferred until its drafts have come; "" for none
     paced_rounds sorted_{1000};  // whose tallies lack the newest sorting
     secret_rounds secrets_{state_, who_is_who_, round_keys_, pending_, members_, out_};
     broadcaster broadcaster_{state_, counts_, find_results_, members_, admission_.arrived(), out_};

@@ -128,11 +128,12 @@ bool room::answer_if_known(member_id who, const std::shared_ptr<const keyed_even
 
 std::string room::present_here() {
     members_.watch();
-    return other_nodes::text_of(members_.here(), members_.watched());
+    return drafts_.added_to(other_nodes::text_of(members_.here(), members_.watched()));
 }
 
 void room::present_elsewhere(const std::vector<std::string>& nodes) {
     members_.others().take(nodes);
+    drafts_.take_other_nodes(nodes);
     broadcaster_.note_presence();
 }
 

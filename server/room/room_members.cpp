@@ -34,6 +34,7 @@ member* room::admit(member_id from, const core::hello& says, std::int64_t now_ms
     broadcaster_.note_presence();
     member& who = members_.enter(from, says, checked.token, checked.is_tablet, lang, now_ms);
     if (says.lang) who.text_language = reader.tag;
+    if (says.as == role::voter) drafts_.report(from, says.drafts);
     claims_.begin(from, who, says, now_ms);
     return &who;
 }
@@ -142,6 +143,7 @@ void room::join_if_new(const member& who, std::int64_t now_ms) {
 void room::leave(member_id who) {
     polls_.erase(who);
     claims_.release(who);
+    drafts_.report(who, {});
     if (members_.leave(who)) broadcaster_.note_presence();
 }
 

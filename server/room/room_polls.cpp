@@ -63,6 +63,17 @@ void room::answer_if_due(member_id id, held_poll& asked, std::int64_t now_ms) {
     asked.since_ms = now_ms;
 }
 
+// The phone asks again at once, so a request is held for a moment before it gets the same message again.
+bool room::answer_poll_with(member_id id, const std::string& text, std::int64_t now_ms) {
+    constexpr int least_ms = 250;
+    held_poll& asked = polls_.at(id);
+    if (asked.is_answered || now_ms - asked.since_ms < least_ms) return false;
+    out_.reply(id, text);
+    asked.is_answered = true;
+    asked.since_ms = now_ms;
+    return true;
+}
+
 void room::answer_polls(std::int64_t now_ms) {
     std::vector<member_id> gone;
     for (auto& [id, asked] : polls_) {

@@ -1,4 +1,4 @@
-// What a participant has entered is never lost without a question, and is sent only when they say so.
+// What a participant has entered is never lost without a question, and what could not be sent is named.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -153,20 +153,12 @@ inEachEngine('entered text', (place) => {
     assert.deepEqual((await ballots())[0].ballot, { words: [text.slice(5)] });
   });
 
-  test('that a countdown had to shorten is shown in full, without the ideas that arrived whole', async (t) => {
-    const { desk, phone, ballots } = await phoneAt(place, t, 'ideas'),
+  test('that the close had to shorten is shown in full, without the ideas that arrived whole', async (t) => {
+    const { desk, phone } = await phoneAt(place, t, 'ideas'),
       text = `${'word '.repeat(30)}end`;
     await fill(phone, '[data-word="0"]', 'A short idea');
     await fill(phone, '[data-word="1"]', text);
-    await desk.act('countdown', { item: 'ideas', seconds: 600, then: 'close' });
-    await phone.sees('the countdown', () => document.body.innerText.includes('submitted automatically'));
-    await phone.page.eval(() => {
-      Object.defineProperty(document, 'visibilityState', { value: 'hidden', configurable: true });
-      document.dispatchEvent(new Event('visibilitychange'));
-      delete document.visibilityState;
-      document.dispatchEvent(new Event('visibilitychange'));
-    });
-    await until('the ideas have arrived', async () => (await ballots()).length > 0);
+    await phone.isHeard();
     await desk.act('close', { item: 'ideas' });
     await phone.sees('the notice', () => document.body.innerText.includes('only its beginning was submitted'));
     const unsent = await phone.page.eval(() =>
@@ -183,7 +175,8 @@ inEachEngine('entered text', (place) => {
   test('that a new round interrupted can still be copied', async (t) => {
     const { desk, phone } = await phoneAt(place, t, 'ideas');
     await fill(phone, '[data-word="0"]', 'An unfinished idea');
-    for (const command of ['close', 'round', 'open']) await desk.act(command, { item: 'ideas' });
+    await desk.act('close', { item: 'ideas', collect: false });
+    for (const command of ['round', 'open']) await desk.act(command, { item: 'ideas' });
     await phone.sees(
       'the text is above the new form',
       () =>
@@ -197,7 +190,7 @@ inEachEngine('entered text', (place) => {
     await phone.marks({ choice: 'lab' });
     await desk.act('add', { what: { ...agendaWith('choice').items[0], id: 'next', title: 'Next' } });
     await desk.act('open', { item: 'next' });
-    await desk.act('close', { item: 'choice' });
+    await desk.act('close', { item: 'choice', collect: false });
     await phone.seesVote('Next');
     assert.ok(!(await isShown(phone, '[data-missed]')), 'nothing moves the buttons of an empty ballot');
     await phone.votes({ choice: 'lab' });
@@ -245,8 +238,8 @@ inEachEngine('a choice', (place) => {
     assert.ok(await isShown(phone, '[data-option="design"]'));
   });
 
-  test('that was not submitted is reminded of, never sent, and mentioned on one screen', async (t) => {
-    const { desk, phone, ballots } = await phoneAt(place, t, 'choice');
+  test('in an election that was not submitted is reminded of, never sent, and mentioned on one screen', async (t) => {
+    const { desk, phone, ballots } = await phoneAt(place, t, 'choice', { role: 'election' });
     await phone.marks({ choice: 'lab' });
     await desk.act('countdown', { item: 'choice', seconds: 12 });
     assert.match(await hint(phone), /not submitted yet. Time is almost up/);

@@ -6,10 +6,10 @@ export const SUBJECTS = {
     main_job_other_engines templates workspaces`,
   prepare: `before_the_day cards_console console_modes console_presenting console_settings console_survey deck_import first_run
     languages list_corrections main_job meeting_rules prepare prepare_undo presenting templates`,
-  present: `assistant carrying closing_by_hand console_modes console_presenting desk desk_rounds door ideas live_results main_job idea_board
+  present: `assistant carrying ballots_at_close console_modes console_presenting desk desk_rounds door ideas live_results main_job idea_board
     chart_space documented_hooks moving_on paper_ballots presenting project_grid reasons_and_numbers refusal_causes remote_qr sample vote_again wall`,
   plan: 'console_follow_up plan plan_choices plan_mode plan_review project_grid stage_follow_up',
-  phone: `audience_questions ballot_encryption card_voting category_board closing_by_hand killed kinds languages links main_job meaning
+  phone: `audience_questions ballot_encryption card_voting category_board ballots_at_close killed kinds languages links main_job meaning
     networks own_ways partly_told parts phone_ballot phone_drafts phone_following phone_forms phone_reminder reasons_and_numbers receipts secrecy slide_images
     documented_hooks main_job_other_engines survey_answering table_writing tablet voting writing`,
   projector: `audience_questions category_board chart_images charts counting_up gliding ideas live_results main_job meaning

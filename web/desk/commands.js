@@ -17,7 +17,6 @@ import { upcomingStep } from './present/next_step.js';
 import { sampleStep } from './sample/steps.js';
 import { askOrThrow } from './state/ask.js';
 import { asksBeforeClosing, atZero, lacksQuorum, pollLeftBehind } from './state/closing.js';
-import { COLLECT_SECONDS, isCollecting, promisesToCollect } from './state/collecting.js';
 import { attendanceOf, isPresent } from './state/turnout.js';
 import { isWaitingForOptions, neighbour, turned } from './state/steps.js';
 import {
@@ -126,7 +125,7 @@ export function createCommands(desk, dialogs) {
   }
 
   /**
-   * Asks for a second press where a vote is missing. Further presses do not cut short the collection of typed answers.
+   * Asks for a second press where a vote is missing.
    * @param {Item} item @param {(item: Item) => Promise<void>} [finish] closes it; by default with an offer to reopen
    */
   async function close(item, finish = closeNow) {
@@ -136,14 +135,11 @@ export function createCommands(desk, dialogs) {
     if (isSurvey(desk.state)) return dialogs.endSurvey();
     if (item.id === currentItem(desk.state, desk.ui)?.id) desk.change({ round: null });
     if (uncountedPapers(item) > 0) return dialogs.unfinishedPiles(item);
-    if (isCollecting(item, desk.clock()) || (promisesToCollect(item) && desk.pending('countdown', item.id))) return;
     if (attendanceOf(desk.state, item).needs_number) return dialogs.thosePresent(item);
     const armed_ms = hasTooFewToClose(desk.state, item) || lacksQuorum(desk.state, item) ? ARMED_WARNING_MS : ARMED_MS;
     if (!isArmed(desk.ui, item, desk.clock()) && asksBeforeClosing(desk.state, item))
       return desk.change({ armed: { item: item.id, until: desk.clock() + armed_ms } });
-    if (!promisesToCollect(item)) return finish(item);
-    desk.change({ armed: null });
-    await desk.perform({ do: 'countdown', item: item.id, seconds: COLLECT_SECONDS, then: 'close' });
+    return finish(item);
   }
 
   /** @param {Item} item */
@@ -195,7 +191,7 @@ export function createCommands(desk, dialogs) {
   /** Paper or the tablet may come into use while a countdown is running. @param {Item} item */
   function holdTimer(item) {
     const seconds = Math.ceil(((item.ends ?? 0) - desk.clock()) / 1000),
-      would_close = item.then === 'close' && seconds > 0 && !isCollecting(item, desk.clock());
+      would_close = item.then === 'close' && seconds > 0;
     if (would_close && atZero(desk.state, item, 'close') === 'warn' && !desk.pending('countdown', item.id))
       desk.perform({ do: 'countdown', item: item.id, seconds, then: 'warn' });
   }

@@ -37,6 +37,8 @@ export const choice = {
     const count = chosen(ballot).length;
     return !count ? ['need_choice'] : count < (item.params?.min ?? 0) ? ['need_more'] : null;
   },
+  isComplete: (item, ballot) =>
+    single(item) || most(item) === item.options?.length || chosen(ballot).length >= most(item),
   rule(i18n, item) {
     if (single(item)) return i18n.t('rule_plurality');
     const limit = most(item),

@@ -27,6 +27,8 @@ import { choice } from './choice.js';
  * @typedef {object} Kind
  * @property {(item: Item, ballot: Ballot|null|undefined) => Ballot} fitting a ballot kept from before, without what the item no longer offers
  * @property {(item: Item, ballot: Ballot, automatic?: boolean) => Saying|null} lack what still stands against sending it; `automatic`: time is up, and nothing can be corrected
+ * @property {(item: Item, ballot: Ballot) => boolean} [isComplete] nothing is left to place, rank or rate, so it may be sent unasked
+ * @property {boolean} [is_typed] nothing shows whether its voter has finished
  * @property {(i18n: I18n, item: Item) => string} rule in words
  * @property {(i18n: I18n, item: Item, ballot: Ballot) => Left|null} left
  * @property {(i18n: I18n, item: Item, ballot: Ballot) => Line[]} lines

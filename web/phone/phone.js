@@ -111,6 +111,13 @@ addEventListener('popstate', () => {
 setInterval(() => {
   if (session && !document.hidden) show();
 }, 1000); // clocks
+// A page is also hidden when it is reloaded, after `pagehide`.
+let is_leaving = false;
+addEventListener('pagehide', () => (is_leaving = true));
+addEventListener('pageshow', () => (is_leaving = false));
+document.addEventListener('visibilitychange', () => {
+  if (document.visibilityState === 'hidden' && !is_leaving) session?.last_call.locked();
+});
 enter(codeOfAddress(), 'none');
 
 /** The address of a workshop, or of the page that asks for a code. @param {string|null} code */
@@ -220,6 +227,7 @@ function answered({ item, round, ballot, is_secret }, answer) {
 }
 
 function show() {
+  session?.last_call.update();
   keepStill(main, draw);
 }
 

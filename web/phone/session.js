@@ -4,10 +4,11 @@
 import { randomId } from '../shared/random_id.js';
 import { BEAT_MS, socketUrl } from '../shared/socket.js';
 import { createStore, openVotes } from '../shared/store.js';
-import { BYE, FOLLOW, HELLO, RECEIPT, REFUSED, WELCOME } from '../shared/wire.js';
+import { BYE, COLLECT, DRAFTS, FOLLOW, HELLO, RECEIPT, REFUSED, WELCOME } from '../shared/wire.js';
 import { groupIn } from './group-view.js';
 import { long_code, namespaceOf, tablet } from './identity.js';
 import { openKept } from './kept.js';
+import { createLastCall } from './last_call.js';
 import { openLink } from './link.js';
 import { createOutbox } from './outbox.js';
 import { createRequests } from './requests.js';
@@ -68,6 +69,16 @@ export function openSession(code, storage, page) {
     onAnswer: settled,
   });
   const voting = createVoting(storage, outbox, page.kindOf);
+  const last_call = createLastCall({
+    voting,
+    storage,
+    kindOf: page.kindOf,
+    is_tablet: !!tablet,
+    state: () => store.state,
+    now: () => link.now(),
+    greet: () => link.hello(),
+    report: reportDrafts,
+  });
   const link = openLink(
     {
       url: `${socketUrl(code)}?box${long_code}`,
@@ -92,6 +103,13 @@ export function openSession(code, storage, page) {
     return post({ ...message, ...person() }, { spare_bytes });
   }
 
+  /** @param {string[]} items @returns {boolean} whether it left */
+  function reportDrafts(items) {
+    if (link.by === 'socket') return link.send({ type: DRAFTS, items });
+    link.hello();
+    return true;
+  }
+
   /** They go each time: the same again changes nothing. */
   function person() {
     return { group: storage.get('group') ?? undefined, name: storage.get('name') ?? undefined };
@@ -106,6 +124,7 @@ export function openSession(code, storage, page) {
       table: storage.get('table') || undefined,
       lang: page.lang(),
       also: asked,
+      drafts: last_call.forHello(),
       questions: subscribed || undefined,
       history: wants_history || undefined,
       since: Math.max(0, ...Object.values(voting.receipts()).map(({ entry }) => entry)),
@@ -124,6 +143,11 @@ export function openSession(code, storage, page) {
     listener?.(message);
     if (message.type === BYE || message.type === WELCOME) full_text = message.reason === 'full' ? message.text : '';
     if (message.type === REFUSED || message.type === RECEIPT) outbox.answer(message);
+    if (message.type === WELCOME) last_call.welcomed();
+    if (message.type === COLLECT) {
+      last_call.collect(message);
+      return page.show();
+    }
     // A secret ballot came another way, and its receipt has neither id nor choice. A welcome matches it with this phone's own.
     if (message.type === RECEIPT && !message.id) link.hello();
     // A receipt with a ballot is of one that came another way, or from another phone of the same voter.
@@ -167,6 +191,7 @@ export function openSession(code, storage, page) {
     long_code,
     encryption,
     voting,
+    last_call,
     outbox,
     storage,
     /** The group that was touched holds at once. @returns {import('../shared/store.js').State} */

@@ -68,7 +68,9 @@ export function createSlip(i18n, kindOf) {
         setText(word, i18n.t(abstains ? 'counted_abstain' : 'counted'));
         setText(
           more,
-          (!abstains && !is_covered && !ballot.withheld && kindOf(item)?.unused?.(i18n, item, ballot)) || '',
+          standing.is_automatic
+            ? i18n.t('sent_automatically')
+            : (!abstains && !is_covered && !ballot.withheld && kindOf(item)?.unused?.(i18n, item, ballot)) || '',
         );
       } else {
         setText(word, i18n.t(name === 'refused' ? 'refused' : 'never_sent'));

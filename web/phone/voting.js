@@ -6,6 +6,8 @@ import { DRAFTS, createDrafts, keyOf } from './drafts.js';
 
 const RECEIPTS = 'receipts'; // what they were answered with, likewise
 const SET_ASIDE = 'set_aside'; // what was on the form when its voter abstained
+const AUTOMATIC = 'automatic'; // where the newest ballot was sent unasked
+const INHERITED = 'inherited'; // where the draft comes from an annulled round, and was not touched since
 const SENT = 'sent'; // ballots that were counted, by item and round: a later round may show the earlier answer
 
 /** @typedef {import('../shared/wire.js').Ballot} Ballot */
@@ -23,6 +25,8 @@ const SENT = 'sent'; // ballots that were counted, by item and round: a later ro
  * @property {Pending|null} pending on its way
  * @property {Mine|null} mine counted
  * @property {Message|null} refusal
+ * @property {boolean} is_automatic the newest ballot was sent unasked
+ * @property {boolean} is_inherited the draft comes from an annulled round, and was not touched since
  * @property {boolean} was_late it was refused at a close, and the vote has been reopened
  */
 /** @typedef {ReturnType<typeof createVoting>} Voting */
@@ -54,7 +58,7 @@ export function createVoting(storage, outbox, kindOf) {
 
   const { fitting, draftOf, touch } = createDrafts(storage, kindOf);
 
-  /** @param {string} shelf @param {string} key @param {Ballot|Receipt|null} what */
+  /** @param {string} shelf @param {string} key @param {Ballot|Receipt|true|null} what */
   function keep(shelf, key, what) {
     const all = storage.get(shelf) ?? {};
     if (what) all[key] = what;
@@ -74,9 +78,13 @@ export function createVoting(storage, outbox, kindOf) {
   function inheritDraft(item) {
     const earlier = item.rounds?.[item.round - 1]?.earlier ?? [],
       key = keyOf(item, item.round),
-      receipts = storage.get(RECEIPTS) ?? {},
-      offer = (/** @type {Ballot|undefined} */ ballot) =>
-        ballot && !storage.get(DRAFTS)?.[key] && keep(DRAFTS, key, ballot);
+      receipts = storage.get(RECEIPTS) ?? {};
+    /** @param {Ballot|undefined} ballot */
+    function offer(ballot) {
+      if (!ballot || storage.get(DRAFTS)?.[key]) return;
+      keep(DRAFTS, key, ballot);
+      keep(INHERITED, key, true);
+    }
     for (const [old_key, draft] of Object.entries(storage.get(DRAFTS) ?? {})) {
       const [id, round] = old_key.split('/'),
         source = earlier.find((one) => one.item === id && (id !== item.id || one.round === Number(round)));
@@ -113,6 +121,8 @@ export function createVoting(storage, outbox, kindOf) {
       return {
         name,
         was_late,
+        is_automatic: !!storage.get(AUTOMATIC)?.[key],
+        is_inherited: !!storage.get(INHERITED)?.[key],
         draft: fitting(item, kept),
         grows: !!reopened.get(key),
         touched,
@@ -164,7 +174,9 @@ export function createVoting(storage, outbox, kindOf) {
     /** @param {Item} item @param {(ballot: Ballot, item: Item) => import('./kinds.js').Touched} change @returns what became of the touch */
     touch(item, change) {
       const touched = touch(item, change);
-      if (!touched.limit) refusals.delete(keyOf(item, item.round));
+      if (touched.limit) return touched;
+      refusals.delete(keyOf(item, item.round));
+      keep(INHERITED, keyOf(item, item.round), null);
       return touched;
     },
     /** @param {Item} item @param {boolean} [grows] the voter goes on with it @returns what is missing, if it could not be sent */
@@ -180,8 +192,11 @@ export function createVoting(storage, outbox, kindOf) {
       refusals.delete(keyOf(item, item.round));
       if (grows) reopened.set(keyOf(item, item.round), true);
       else reopened.delete(keyOf(item, item.round));
+      keep(AUTOMATIC, keyOf(item, item.round), null);
       outbox.cast(item.id, item.round, ballot, item);
     },
+    /** What was just sent, was sent unasked. @param {Item} item */
+    markAutomatic: (item) => keep(AUTOMATIC, keyOf(item, item.round), true),
     /** The draft does not count, but is there again if the voter changes their mind. @param {Item} item */
     abstain(item) {
       keep(SET_ASIDE, keyOf(item, item.round), draftOf(item));

@@ -14,12 +14,14 @@ export const ARRIVALS = 'arrivals'; // also the name of its answer
 export const PING = 'ping';
 export const REST = 'rest';
 export const FOLLOW = 'follow';
+export const DRAFTS = 'drafts';
 export const ASK = 'ask';
 export const UPVOTE = 'upvote';
 
 // From the server.
 export const KEY = 'key';
 export const WELCOME = 'welcome';
+export const COLLECT = 'collect';
 export const RECEIPT = 'receipt';
 export const REFUSED = 'refused';
 export const CHANGE = 'change';

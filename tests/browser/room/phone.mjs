@@ -169,6 +169,30 @@ export class Phone extends Person {
   }
 
   /** The page asks first if something is entered. */
+  /**
+   * Waits until the server has read all that this phone said. The title in another language comes only in answer to a later hello.
+   * The vote needs an Arabic and an English title, and the page ends up in English.
+   */
+  async isHeard() {
+    for (const lang of ['ar', 'en']) {
+      await this.setsLanguage(lang);
+      await this.sees(
+        `the title is in ${lang}`,
+        (is_arabic) => /\p{Script=Arabic}/u.test(document.querySelector('main .question h1').textContent) === is_arabic,
+        lang === 'ar',
+      );
+    }
+  }
+
+  async locksAndUnlocks() {
+    await this.page.eval(() => {
+      Object.defineProperty(document, 'visibilityState', { value: 'hidden', configurable: true });
+      document.dispatchEvent(new Event('visibilitychange'));
+      delete document.visibilityState;
+      document.dispatchEvent(new Event('visibilitychange'));
+    });
+  }
+
   async abstains() {
     await this.presses('abstain');
     if (await this.#isShown('[data-action="confirm"]')) await this.presses('confirm');

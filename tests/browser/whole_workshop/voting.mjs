@@ -89,7 +89,10 @@ export async function voteOnPhone(workshop, item) {
     await phone.page.raw.fill('main [data-category] :is(input, textarea)', ballot.words[0]);
   else await phone.marks(ballot);
   await workshop.screens.look(`${item.id} filled in`);
-  await (Object.keys(ballot).length > 0 ? phone.send() : phone.presses('abstain'));
+  // A single choice is complete, so in half of the polls the phone is locked without Submit.
+  const may_forget = ballot.choice && !scenario.survey && !item.decides;
+  if (may_forget && workshop.random.pick(`forgets ${item.id}`, [true, false])) await phone.locksAndUnlocks();
+  else await (Object.keys(ballot).length > 0 ? phone.send() : phone.presses('abstain'));
   if (!scenario.survey) await phone.seesState('counted');
   record(workshop, item, ballot);
 }

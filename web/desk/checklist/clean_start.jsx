@@ -4,6 +4,7 @@ import { itemsInOrder, openVotes } from '../../shared/store.js';
 import { ConfirmDialog, showDialog } from '../components/dialog.jsx';
 import { TextList, UserText } from '../components/text.jsx';
 import { askOrThrow } from '../state/ask.js';
+import { closeWithoutCollecting } from '../state/closing.js';
 import { ballotsInWorkshop, isOwnTest } from './own_test.js';
 
 /** @param {Desk} desk */
@@ -11,7 +12,7 @@ export function openCleanStart(desk) {
   const { t } = desk;
   async function run() {
     await desk.editor.flush();
-    for (const { id } of openVotes(desk.state)) await askOrThrow(desk, { do: 'close', item: id });
+    for (const { id } of openVotes(desk.state)) await askOrThrow(desk, closeWithoutCollecting(id));
     await askOrThrow(desk, { do: 'reset' });
     desk.change({ selected: null, round: null, carry: null, passed: [] });
   }

@@ -5,6 +5,7 @@ import { createBegun } from '../editor/begun.js';
 import { afterRunoffs } from '../editor/item_place.js';
 import { isEqual } from '../editor/merge_edit.js';
 import { passedKey } from '../present/next_step.js';
+import { closeWithoutCollecting } from '../state/closing.js';
 import { outcomeKey } from '../state/ui.js';
 import { isSurvey } from '../survey/survey.js';
 import { TIE_BREAK_ONLY, addedPlaces, ballotOf, beginCarry, isCut, needsCosts, tieBreakOf } from './carry.js';
@@ -132,7 +133,7 @@ export function createCarrying(desk, dialogs, { show, open }) {
       return canRepeat(into, what) && (await performAll(repeatCommands(state, into, what, copy))) && new_id;
     }
     /** @type {Act[]} */
-    const closing = into.status === 'open' ? [{ do: 'close', item: into.id }] : [];
+    const closing = into.status === 'open' ? [closeWithoutCollecting(into.id)] : [];
     return (await performAll([...closing, { do: 'replace', item: into.id, what }])) && into.id;
   }
 

@@ -22,7 +22,6 @@ import { sampleStep } from '../sample/steps.js';
 import { isSurvey } from '../survey/survey.js';
 import { surveyStep } from '../survey/survey_step.js';
 import { pollLeftBehind } from '../state/closing.js';
-import { isCollecting } from '../state/collecting.js';
 import { missingWords } from '../state/turnout.js';
 import { collectsIdeas, hasBoard } from '../board/rules.js';
 import { closingWarning } from '../state/closing.js';
@@ -125,23 +124,14 @@ export const toRecords = ({ i18n, change }) => ({
   run: () => change({ mode: 'results', selected: null, round: null }),
 });
 
-/** @param {Desk} desk @param {Item} item @returns {Pick<ButtonProps, 'label' | 'detail' | 'tone' | 'busy'>} */
+/** @param {Desk} desk @param {Item} item @returns {Pick<ButtonProps, 'label' | 'detail' | 'tone'>} */
 function closing({ i18n, state, ui, clock }, item) {
-  if (isCollecting(item, clock())) return { label: i18n.t('collecting'), busy: true };
   const detail = missingWords(i18n, state, item);
   if (!isArmed(ui, item, clock())) return { label: i18n.t(verbOf(item, 'act_close')), detail };
   if (hasTooFewToClose(state, item))
     return { tone: 'warn', label: i18n.t('close_anyway'), detail: i18n.t('too_few_yet') };
   return { tone: 'warn', label: i18n.t('act_close_sure'), detail: closingWarning(i18n, state, item) };
 }
-
-/** It has no key, so that pressing the main one again loses nobody's text. @param {Desk} desk @param {Item} item @returns {ButtonProps} */
-export const closeNowButton = ({ i18n, commands, pending }, item) => ({
-  act: 'close-now',
-  label: i18n.t('close_now'),
-  busy: pending('close', item.id),
-  run: () => commands.closeNow(item),
-});
 
 /** How many options a vote does not have yet. @param {Item | undefined} target @param {{options: {id?: string}[]}} what */
 const addedTo = (target, { options }) =>
@@ -195,7 +185,6 @@ export function others(desk, item) {
     add('carry-pass', i18n.t('carry_not_now'), 'cross', commands.passCarry);
     return row;
   }
-  if (isCollecting(item, desk.clock())) return [closeNowButton(desk, item)];
   if (isArmed(ui, item, desk.clock()))
     return [{ act: 'cancel-close', label: i18n.t('act_keep_open'), run: () => change({ armed: null }) }];
   const { is_public } = describeRound(item);
@@ -214,7 +203,10 @@ export function others(desk, item) {
   if (past) add('leave-open', i18n.t('act_leave_open'), 'next', () => commands.showLeavingOpen(state.items[past.item]));
   if (item.status === 'open') {
     if (next !== 'close')
-      add('close', i18n.t(verbOf(item, 'act_close')), 'stop', () => commands.close(item), { cap: 'C' });
+      add('close', i18n.t(verbOf(item, 'act_close')), 'stop', () => commands.close(item), {
+        cap: 'C',
+        busy: desk.pending('close', item.id),
+      });
     const left = (item.ends ?? 0) - desk.clock(),
       label = left > 0 ? i18n.t('countdown_runs', { left: i18n.clock(left) }) : i18n.t('act_countdown');
     add('countdown', label, 'clock', () => change({ timing: !ui.timing }), { expanded: ui.timing });

@@ -17,7 +17,6 @@ import { questionStep } from '../questions/question_step.js';
 import { isPassedBy, voteToRepeat } from '../reasons/request.js';
 import { isStory } from '../sample/story.js';
 import { pollLeftBehind } from '../state/closing.js';
-import { promisesToCollect } from '../state/collecting.js';
 import { isShown, isWaitingForOptions, turned } from '../state/steps.js';
 import { isCarrying, outcomeKey } from '../state/ui.js';
 
@@ -36,7 +35,7 @@ export const updateKey = (state, item) => `${item.id}/update/${sourceOf(state, i
 /** Whether closing would show the room more, or give the facilitator something to work on. @param {State} state @param {Item} item */
 function needsOwnClose(state, item) {
   const shows_all = item.revealed && showsEveryBallot(item) && !state.stage.frozen;
-  return !shows_all || isCards(item) || promisesToCollect(item) || dependantsOf(state, item).length > 0;
+  return !shows_all || isCards(item) || dependantsOf(state, item).length > 0;
 }
 
 /** The item that moving on returns to, after a look back. @param {State} state @param {Ui} ui @param {Item} item */

@@ -13,6 +13,7 @@ import { listed } from '../paste/list/read_list.js';
 import { fittedParams } from '../ideas/carry.js';
 import { isAnnulled } from '../ideas/source_changes.js';
 import { hasProgress } from '../projects/progress.js';
+import { closeWithoutCollecting } from '../state/closing.js';
 import { ballotsIn, canReopen, hasBallots, isLocked } from '../state/ui.js';
 
 /** @typedef {import('../../shared/wire.js').Option} Option */
@@ -161,8 +162,5 @@ export const repeatCommand = ({ id, round }, reason) => ({ do: 'void', item: id,
 export function replacementCommands(state, item, what, reason) {
   if (hasBallots(state, item))
     return [{ do: 'void', item: item.id, round: item.round, text: reason, then: 'replace', what }];
-  return [
-    { do: 'close', item: item.id },
-    { do: 'replace', item: item.id, what },
-  ];
+  return [closeWithoutCollecting(item.id), { do: 'replace', item: item.id, what }];
 }

@@ -10,8 +10,6 @@ import { trackButtons } from '../projects/track_buttons.js';
 import { RehearsalBar } from '../rehearsal/bar.jsx';
 import { SampleBar } from '../sample/bar.jsx';
 import { isStory } from '../sample/story.js';
-import { closeNowButton } from '../present/actions.js';
-import { isCollecting } from '../state/collecting.js';
 import { closingWarning } from '../state/closing.js';
 import { canLock, isArmed, leftOpen } from '../state/ui.js';
 import { verbOf } from '../state/verbs.js';
@@ -89,8 +87,7 @@ function CutOff() {
 function StillOpen({ item }) {
   const desk = useDesk(),
     { t, i18n, state, ui, commands, clock, pending } = desk,
-    collects = isCollecting(item, clock()),
-    sure = !collects && isArmed(ui, item, clock());
+    sure = isArmed(ui, item, clock());
   // A poll that closes as the projector moves on was not left open.
   if (pending('close', item.id)) return null;
   return (
@@ -100,14 +97,12 @@ function StillOpen({ item }) {
       list={[
         {
           act: 'close-left',
-          label: t(collects ? 'collecting' : sure ? 'act_close_sure' : verbOf(item, 'act_close')),
+          label: t(sure ? 'act_close_sure' : verbOf(item, 'act_close')),
           detail: sure ? closingWarning(i18n, state, item) : undefined,
           tone: sure ? 'warn' : 'plain',
-          busy: collects,
           run: () => commands.close(item),
         },
         { act: 'show-left', label: t('show_left_open'), run: () => commands.show(item) },
-        collects && closeNowButton(desk, item),
       ]}
     />
   );

@@ -45,3 +45,6 @@ export function pollLeftBehind(state, target) {
   if (attendanceOf(state, poll).awaits_papers) return undefined;
   return order.indexOf(target) > order.indexOf(poll.id) ? poll : undefined;
 }
+
+/** Closes a vote that is about to be edited or cleared, where a phone's unsent ballot must not arrive. @param {string} item @returns {Act} */
+export const closeWithoutCollecting = (item) => /** @type {Act} */ ({ do: 'close', item, collect: false });

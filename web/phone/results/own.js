@@ -29,7 +29,7 @@ export function createOwn({ i18n, kindOf }) {
         name = counts ? 'counted' : standing.name;
       const stale = counts && standing.touched,
         unsent = name === 'draft' && standing.touched;
-      setShown(slip.root, unsent || (name !== 'draft' && wanted(name)));
+      setShown(slip.root, unsent || (name !== 'draft' && (standing.is_automatic || wanted(name))));
       slip.update(item, { ...standing, name }, standing.pending ? local - standing.pending.at : 0);
       const is_text = item.form?.ballot === 'texts';
       lost_lines =

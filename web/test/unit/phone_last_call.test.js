@@ -1,170 +1,171 @@
-// What stands on the paper when the time ends goes out by itself: early enough, again when it changed, and only where it was promised.
+// What a phone sends without Submit, when it does, and what it tells the server beforehand.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { kindsOf } from '../../phone/kinds.js';
-import { lastCall } from '../../phone/kinds/last_call.js';
 import { kindOf as textsOf } from '../../phone/kinds/texts/texts.js';
 import { withText } from '../../phone/kinds/texts/typed.js';
+import { createLastCall } from '../../phone/last_call.js';
 import { createOutbox } from '../../phone/outbox.js';
 import { createVoting } from '../../phone/voting.js';
 import { openStorage } from '../../shared/storage.js';
 import { forms } from './forms.js';
 
-const ENDS = 100_000;
+const IDEAS = { form: forms.words, as: 'cards', params: { max_words: 3 } };
+const CHOICE = { form: { ballot: 'choice' }, options: [{ id: 'a' }, { id: 'b' }] };
+const RECEIPT = { type: 'receipt', entry: 7, code: 'AAAA-BBBB' };
 
-/** A phone at a vote of ideas, with a clock and a page to be put away. @param {any} t @param {object} [more] members of the item */
-function phone(t, more = {}) {
-  const item = /** @type {any} */ ({
-    id: 'ideas',
-    kind: 'vote',
-    status: 'open',
-    round: 1,
-    form: forms.words,
-    as: 'cards',
-    params: { max_words: 3 },
-    ends: ENDS,
-    then: 'close',
-    ...more,
-  });
-  const state = /** @type {any} */ ({ items: { ideas: item }, mine: {} }),
-    storage = openStorage('t.', /** @type {any} */ (null));
-  const sent = /** @type {string[][]} */ ([]);
-  let now = 0,
-    ids = 0,
-    put_away = () => {};
+/** A phone at an open vote. @param {object} members of the item */
+function phone(members, { is_tablet = false, workshop = {} } = {}) {
+  const item = /** @type {any} */ ({ id: 'vote', kind: 'vote', status: 'open', round: 1, ...members }),
+    state = /** @type {any} */ ({ workshop, items: { vote: item }, order: ['vote'], mine: {} }),
+    storage = /** @type {any} */ (openStorage('t.', /** @type {any} */ (null))),
+    kindOf = kindsOf(/** @type {any} */ ({ get: () => ({ kindOf: textsOf }) })),
+    sent = [],
+    reports = [];
+  let now = 0;
   const outbox = createOutbox({
     storage,
     now: () => now,
-    send: ({ ballot }) => !!sent.push(ballot.words),
+    send: ({ ballot }) => !!sent.push(ballot.words ?? ballot.choice),
     post: async () => null,
-    onAnswer: (pending, answer) => {
+    onAnswer(pending, answer) {
       voting.answered(pending, answer);
-      if (answer.type === 'receipt') state.mine.ideas = { round: 1, ballot: pending.ballot, id: pending.id };
+      if (answer.type === 'receipt') state.mine.vote = { round: item.round, ballot: pending.ballot, id: pending.id };
     },
-    fill: (bytes) => bytes.fill(++ids),
   });
-  const voting = createVoting(storage, outbox, kindsOf(/** @type {any} */ ({ get: () => ({ kindOf: textsOf }) })));
-  t.mock.timers.enable({ apis: ['setInterval'] });
-  globalThis.document = /** @type {any} */ ({
-    visibilityState: 'hidden',
-    addEventListener: (_, listener) => (put_away = listener),
-  });
-  t.after(() => delete (/** @type {any} */ (globalThis).document));
-  lastCall('texts')(/** @type {any} */ ({ session: () => ({ voting, state, storage, now: () => now }) }));
+  const voting = createVoting(storage, outbox, kindOf),
+    last_call = createLastCall({
+      ...{ voting, storage, kindOf, is_tablet },
+      state: () => state,
+      now: () => now,
+      greet() {},
+      report: (items) => !!reports.push(items),
+    });
+  function touch(change) {
+    voting.touch(item, (ballot) => ({ ballot: change(ballot) }));
+    last_call.update();
+  }
+  function answer(reply = RECEIPT) {
+    outbox.answer({ id: outbox.waiting('vote', item.round)?.id, ...reply });
+    last_call.update();
+  }
   return {
-    item,
-    sent,
-    voting,
-    state,
-    write: (text, at = 0) => voting.touch(item, (ballot) => ({ ballot: withText(item, ballot, at, text) })),
+    ...{ item, storage, sent, reports, voting, last_call, answer },
+    write: (text, at = 0) => touch((ballot) => withText(item, ballot, at, text)),
+    choose: (choice) => touch(() => ({ choice })),
     at(time) {
       now = time;
-      t.mock.timers.tick(500);
+      last_call.update();
     },
-    answer: (answer) => outbox.answer({ id: outbox.waiting('ideas', 1)?.id, item: 'ideas', round: 1, ...answer }),
-    putAway: () => put_away(),
-    standing: () => voting.standing(item, 1, state.mine.ideas),
+    collect() {
+      last_call.collect({ type: 'collect', item: 'vote', round: item.round });
+      last_call.update();
+    },
+    submitAndChange() {
+      voting.send(item);
+      answer();
+      voting.change(item, state.mine.vote.ballot);
+    },
+    standing: () => voting.standing(item, item.round, state.mine.vote),
   };
 }
-const receipt = { type: 'receipt', entry: 7, code: 'AAAA-BBBB' };
 
-test('what was written goes out before the end, once, and again when it changed after that', (t) => {
-  const one = phone(t);
+test('a complete ballot is reported until it has its receipt, and is sent only when it is collected', () => {
+  const one = phone(CHOICE);
+  one.at(1000);
+  one.choose('a');
+  one.choose('b');
+  assert.deepEqual([one.reports, one.sent, one.last_call.forHello()], [[['vote']], [], ['vote']]);
+  one.collect();
+  assert.deepEqual([one.reports, one.sent], [[['vote']], ['b']]);
+  one.answer();
+  assert.deepEqual([one.reports.at(-1), one.standing().name, one.standing().is_automatic], [[], 'counted', true]);
+});
+
+test('what is typed during the collection follows, and later text does not', () => {
+  const one = phone(IDEAS);
   one.write('مختبر');
-  one.at(ENDS - 10_000);
-  assert.deepEqual(one.sent, [], 'there is time to write on');
-  one.at(ENDS - 2000);
-  one.at(ENDS - 1800);
-  assert.deepEqual(one.sent, [['مختبر']]);
-  one.answer(receipt);
-  one.at(ENDS - 1500);
-  assert.equal(one.standing().name, 'draft', 'the paper lies there until the end');
+  one.collect();
+  one.answer();
   one.write('مختبر للجلود');
-  one.at(ENDS - 1000);
-  one.at(ENDS - 500);
+  one.answer();
+  one.at(5000);
+  one.write('سوق');
   assert.deepEqual(one.sent, [['مختبر'], ['مختبر للجلود']]);
-  one.answer(receipt);
-  one.item.status = 'closed';
-  assert.equal(one.standing().name, 'counted');
 });
 
-test('who wrote nothing sends nothing, and a sent vote that was only taken up again stays as it is', (t) => {
-  const one = phone(t);
-  one.write('أ');
-  one.write('');
-  one.at(ENDS - 1000);
+test('a timer that closes the vote has it sent early, and one that warns does not', () => {
+  const one = phone({ ...IDEAS, ends: 100_000, then: 'warn' });
+  one.write('سوق');
+  one.at(98_000);
+  Object.assign(one.item, { ends: 200_000, then: 'close' });
+  one.at(190_000);
   assert.deepEqual(one.sent, []);
-  assert.equal(one.standing().touched, false, 'nobody is told that a choice was lost');
-  one.write('سوق');
-  one.voting.send(one.item);
-  one.answer(receipt);
-  one.voting.change(one.item, { words: ['سوق'] });
-  one.at(ENDS - 900);
-  assert.equal(one.sent.length, 1);
-  one.write('سوق دائم');
-  one.at(ENDS - 800);
-  assert.deepEqual(one.sent.at(-1), ['سوق دائم'], 'what was changed goes out');
-  one.answer(receipt);
-  one.write('');
-  one.at(ENDS - 700);
-  assert.equal(one.sent.length, 2, 'an emptied paper takes nothing back');
-});
-
-test('a prolonged countdown, one that only warns and none at all send nothing; a vote by name waits for the name', (t) => {
-  const one = phone(t);
-  one.write('سوق');
-  one.item.ends = 2 * ENDS;
-  one.at(ENDS);
-  one.item.then = 'warn';
-  one.at(2 * ENDS);
-  delete one.item.ends;
-  one.item.then = 'close';
-  one.at(2 * ENDS);
-  Object.assign(one.item, { ends: 2 * ENDS, secrecy: 'named' });
-  one.at(2 * ENDS);
-  assert.deepEqual(one.sent, []);
-});
-
-test('a countdown that is prolonged after the first sending leaves the paper there, and ends like any other', (t) => {
-  const one = phone(t);
-  one.write('سوق');
-  one.at(ENDS - 2000);
-  one.answer(receipt);
-  one.item.ends = 2 * ENDS;
-  one.write('سوق دائم');
-  one.at(ENDS);
-  assert.equal(one.sent.length, 1, 'there is time again');
-  assert.deepEqual([one.standing().name, one.standing().grows], ['draft', true]);
-  one.at(2 * ENDS - 2000);
-  assert.deepEqual(one.sent.at(-1), ['سوق دائم']);
-});
-
-test('a phone that is put away sends what is there, for it sleeps through the end', (t) => {
-  const one = phone(t);
-  one.write('سوق');
-  one.putAway();
+  one.at(198_000);
+  one.at(198_500);
   assert.deepEqual(one.sent, [['سوق']]);
 });
 
-test('a last change that came too late leaves what was sent before', (t) => {
-  const one = phone(t);
-  one.write('سوق');
-  one.at(ENDS - 2000);
-  one.answer(receipt);
-  one.write('سوق دائم');
-  one.at(ENDS - 100);
-  one.item.status = 'closed';
-  one.answer({ type: 'refused', reason: 'closed', retry: false });
-  assert.deepEqual([one.standing().name, one.standing().touched], ['draft', true]);
+test('a locked phone sends a complete ballot, but no text', () => {
+  const [chooser, writer] = [phone(CHOICE), phone(IDEAS)];
+  chooser.choose('a');
+  writer.write('سوق');
+  for (const one of [chooser, writer]) one.last_call.locked();
+  assert.deepEqual([chooser.sent, writer.sent], [['a'], []]);
 });
 
-test('what arrived too late is refused, and the text is still there', (t) => {
-  const late = phone(t);
-  late.write('مدرسة');
-  late.at(ENDS - 2000);
-  late.item.status = 'closed';
-  assert.equal(late.standing().name, 'kept');
-  late.answer({ type: 'refused', reason: 'closed', retry: false });
-  assert.deepEqual([late.standing().name, late.standing().draft], ['refused', { words: ['مدرسة'] }]);
+test('a submitted ballot is never replaced, but ideas may be added to it', () => {
+  const [chooser, writer, abstainer] = [phone(CHOICE), phone(IDEAS), phone(IDEAS)];
+  chooser.choose('a');
+  chooser.submitAndChange();
+  chooser.choose('b');
+  writer.write('سوق');
+  writer.submitAndChange();
+  writer.write('مدرسة');
+  abstainer.voting.abstain(abstainer.item);
+  abstainer.answer();
+  abstainer.voting.change(abstainer.item, {});
+  abstainer.write('سوق');
+  for (const one of [chooser, writer, abstainer]) one.collect();
+  assert.deepEqual([chooser.sent, writer.sent, abstainer.sent], [['a'], [['سوق']], [undefined]]);
+  writer.write('سوق');
+  writer.write('مدرسة', 1);
+  assert.deepEqual(writer.sent.at(-1), ['سوق', 'مدرسة']);
+});
+
+test('motions, elections, the tablet, surveys and a named vote without a name send nothing unasked', () => {
+  for (const one of [
+    phone({ ...CHOICE, decides: true, in_favour: 'a' }),
+    phone({ ...CHOICE, role: 'motion' }),
+    phone({ ...CHOICE, role: 'election' }),
+    phone(CHOICE, { is_tablet: true }),
+    phone(CHOICE, { workshop: { self_paced: true } }),
+    phone({ ...CHOICE, secrecy: 'named' }),
+  ]) {
+    one.choose('a');
+    one.collect();
+    one.last_call.locked();
+    assert.deepEqual([one.sent, one.reports], [[], []]);
+  }
+});
+
+test('a draft from an annulled round is sent only once its voter has touched it', () => {
+  const one = phone(CHOICE);
+  one.choose('a');
+  Object.assign(one.item, { round: 2, rounds: [{}, { earlier: [{ item: 'vote', round: 1, same_question: true }] }] });
+  one.collect();
+  assert.deepEqual([one.standing().draft, one.sent], [{ choice: 'a' }, []]);
+  one.choose('b');
+  assert.deepEqual(one.sent, ['b']);
+});
+
+test('what arrived too late is not repeated, and the text is still there', () => {
+  const one = phone(IDEAS);
+  one.write('سوق');
+  one.collect();
+  one.answer();
+  one.write('سوق دائم');
+  one.answer({ type: 'refused', reason: 'closed', retry: false });
+  assert.deepEqual([one.sent.length, one.standing().touched, one.standing().draft], [2, true, { words: ['سوق دائم'] }]);
 });

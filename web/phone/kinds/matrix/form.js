@@ -31,6 +31,7 @@ const marksText = (i18n, item, marks) =>
 export const matrixWith = (controlFor) => ({
   fitting,
   lack: (_, ballot) => (Object.keys(ballot.scores ?? {}).length ? null : ['need_place']),
+  isComplete: (item, ballot) => (item.options ?? []).every(({ id }) => done(item, ballot, id)),
   rule: () => '',
   left: () => null,
   lines: (i18n, item, ballot) =>

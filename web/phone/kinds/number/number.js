@@ -106,6 +106,8 @@ const number = {
   },
   fitting: (_, ballot) => ballot ?? {},
   lack: (item, /** @type {Draft} */ draft) => problemOf(item, readingsIn(draft), draft.wanted_unit),
+  isComplete: () => true,
+  is_typed: true,
   rule: (i18n, item) => i18n.t(...ruleOf(item)),
   left: () => null,
   finished: (draft) => ({ number: readingsIn(draft)[0] }),

@@ -4,11 +4,9 @@
 import { el, setAttr, setShown, setText } from '../../../shared/dom.js';
 import { optionRows } from '../../order.js';
 import { showText, textElements } from '../../paper.js';
-import { lastCall } from '../last_call.js';
 import { fittingPairs, judged, nextPair, pairCount, pairsOf } from './duel.js';
 
 export { words } from '#words/phone/pairs';
-export const arrive = lastCall('pairs');
 
 /** @typedef {import('../../kinds.js').I18n} I18n */
 /** @typedef {import('../../kinds.js').Item} Item */
@@ -19,6 +17,7 @@ export const arrive = lastCall('pairs');
 const pairs = {
   fitting: fittingPairs,
   lack: (_, ballot) => (pairsOf(ballot).length ? null : ['need_pair']),
+  isComplete: () => true, // a voter may stop after any pair
   rule: (i18n) => i18n.t('rule_pairs'),
   left: (i18n, item, ballot) => ({
     text: i18n.t('compared_of', { given: pairsOf(ballot).length, all: pairCount(item) }),

@@ -66,6 +66,7 @@ export const allocation = {
     if (left === total(item)) return ['need_tap'];
     return left > 0 && exact(item) ? ['need_rest', { n: left }] : null;
   },
+  isComplete: (item, ballot) => rest(item, ballot) <= 0,
   rule: (i18n, item) => i18n.t(exact(item) ? 'rule_allocation' : 'rule_allocation_most', { n: total(item) }),
   left(i18n, item, ballot) {
     const all = total(item),

@@ -63,6 +63,9 @@ export function createCard(id, stepper) {
   return card;
 }
 
+/** @param {Item} item @param {Ballot} ballot */
+const canGive = (item, ballot) => item.options?.some(({ id }) => !point(item, ballot, id, 1).limit);
+
 /** @type {import('../../kinds.js').Kind} */
 export const dots = {
   fitting: fittingPoints,
@@ -83,10 +86,8 @@ export const dots = {
       still = left(item, ballot);
     return { text: i18n.t('left_points', { n: Math.max(0, still) }), given: all - still, all, counts_down: true };
   },
-  reminder(i18n, item, ballot) {
-    const can_give = item.options?.some(({ id }) => !point(item, ballot, id, 1).limit);
-    return can_give ? i18n.t('ask_points', { n: left(item, ballot) }) : '';
-  },
+  isComplete: (item, ballot) => !canGive(item, ballot),
+  reminder: (i18n, item, ballot) => (canGive(item, ballot) ? i18n.t('ask_points', { n: left(item, ballot) }) : ''),
   unused: (i18n, item, ballot) =>
     left(item, ballot) > 0 ? i18n.t('points_unused', { count: left(item, ballot) }) : '',
   lines: (i18n, item, ballot) =>

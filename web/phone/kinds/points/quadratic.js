@@ -31,6 +31,10 @@ export function vote(item, ballot, option, way) {
 /** @param {import('../../kinds.js').I18n} i18n @param {number} votes */
 const said = (i18n, votes) => i18n.t(votes < 0 ? 'votes_against' : 'votes_for', { n: Math.abs(votes) });
 
+/** @param {Item} item @param {Ballot} ballot */
+const canSpend = (item, ballot) =>
+  item.options?.some(({ id }) => price(Math.abs(pointsOf(ballot, id)), 1) <= unspent(item, ballot));
+
 /** @type {import('../../kinds.js').Kind} */
 export const quadratic = {
   fitting: fittingPoints,
@@ -42,11 +46,9 @@ export const quadratic = {
       left = unspent(item, ballot);
     return { text: i18n.t('left_credits', { n: left }), given: all - left, all, bar: true };
   },
-  reminder(i18n, item, ballot) {
-    const left = unspent(item, ballot),
-      can_spend = item.options?.some(({ id }) => price(Math.abs(pointsOf(ballot, id)), 1) <= left);
-    return can_spend ? i18n.t('left_credits', { n: left }) : '';
-  },
+  isComplete: (item, ballot) => !canSpend(item, ballot),
+  reminder: (i18n, item, ballot) =>
+    canSpend(item, ballot) ? i18n.t('left_credits', { n: unspent(item, ballot) }) : '',
   lines: (i18n, item, ballot) =>
     linesOf(i18n, item, (id) => pointsOf(ballot, id) !== 0 && said(i18n, pointsOf(ballot, id))),
   createPaper(i18n, _, hand) {

@@ -23,6 +23,7 @@ const UP = 'M6 15l6-6 6 6',
 const ranking = {
   fitting: (item, ballot) => ({ ranking: listed(item, ballot) }),
   lack: (item, ballot) => (listed(item, ballot).length ? null : ['need_rank']),
+  isComplete: (item, ballot) => listed(item, ballot).length >= limit(item),
   rule(i18n, item) {
     const most = limit(item),
       all = (item.options ?? []).length;

@@ -154,6 +154,8 @@ export const formFor = (asked) => ({
     if (automatic ? !entries.some(isComplete) : !entries.every(isComplete)) return ['reasons_need_choice'];
     return !automatic && entries.some(({ text }) => spaceLeft(item, text) < 0) ? ['need_shorter'] : null;
   },
+  isComplete: () => true,
+  is_typed: true,
   rule: (i18n) => i18n.t('reasons_rule'),
   left: () => null,
   finished: (ballot) =>

@@ -81,7 +81,7 @@ export function createScales(i18n, first, hand, createScale) {
   };
 }
 
-/** @type {Pick<import('../../kinds.js').Kind, 'fitting'|'lack'|'lines'>} */
+/** @type {Pick<import('../../kinds.js').Kind, 'fitting'|'lack'|'isComplete'|'lines'>} */
 export const ratings = {
   fitting(item, ballot) {
     const [min, max] = range(item),
@@ -96,6 +96,7 @@ export const ratings = {
     };
   },
   lack: (_, ballot) => (Object.keys(ballot.scores ?? {}).length ? null : ['need_score']),
+  isComplete: ({ options = [] }, { scores = {} }) => options.every(({ id }) => id in scores),
   lines: (i18n, item, ballot) =>
     linesOf(i18n, item, (id) => id in (ballot.scores ?? {}) && inWords(i18n, item, ballot.scores?.[id])),
 };

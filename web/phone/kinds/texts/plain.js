@@ -17,6 +17,8 @@ const texts = {
     const is_too_long = !automatic && filled(ballot).some((text) => spaceLeft(item, text) < 0);
     return !filled(ballot).length ? ['need_word'] : is_too_long ? ['need_shorter'] : null;
   },
+  isComplete: () => true,
+  is_typed: true,
   // How many is said at the thumb; who has little time reads what they could not know.
   rule: (i18n, item) =>
     item.then === 'close' && item.ends !== undefined

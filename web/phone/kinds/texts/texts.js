@@ -1,7 +1,6 @@
 // Written responses, with or without categories.
 
 import { categoriesOf } from '../../../shared/categories.js';
-import { lastCall } from '../last_call.js';
 import { categorised } from './categorised.js';
 import { textsFor } from './plain.js';
 
@@ -9,7 +8,6 @@ export { words } from '#words/phone/texts';
 
 /** Whoever wrote something is told what became of it, as soon as options come from somewhere: that is a module of its own. @param {import('../../late.js').Page} page */
 export function arrive(page) {
-  lastCall('texts')(page);
   setInterval(() => {
     const session = page.session(),
       ballots = session && [
