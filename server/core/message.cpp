@@ -57,6 +57,7 @@ std::uint32_t whole_of(const json& from, const char* name) {
 }
 
 std::vector<std::string> texts_of(const json& from, const char* name) {
+    if (!from.contains(name)) throw wrong{std::string(name) + " is missing"};
     const json& list = from[name];
     const bool are_texts =
         list.is_array() && std::all_of(list.begin(), list.end(), [](const json& one) { return one.is_string(); });

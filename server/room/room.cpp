@@ -50,8 +50,8 @@ void room::say(member_id from, core::message says, std::int64_t now_ms) {
     if (auto* report = std::get_if<core::working>(&says)) return take_work(from, who, std::move(*report));
     if (const auto* wish = std::get_if<core::board_subscription>(&says)) return boards_.subscribe(from, who, *wish);
     if (const auto* held = std::get_if<core::draft_report>(&says)) {
-        if (who.as == role::voter) drafts_.report(from, held->items);
-        return;
+        if (who.as == role::voter) return drafts_.report(from, held->items);
+        return out_.reply(from, core::refused_frame("", "", {reason::not_allowed, "", {}}, who.lang));
     }
     if (const auto* beat = std::get_if<core::ping>(&says)) return out_.reply(from, core::pong_frame(*beat, now_ms));
     if (std::holds_alternative<core::rest>(says)) return;    // the affair of its socket: who rests is still here

@@ -37,7 +37,7 @@ TEST_CASE("what cannot be taken is answered when it has an id, and ends the clie
              R"({"type":"cast","id":"12345678","item":"p","round":1,"ballot":[]})",
              R"({"type":"cast","id":"12345678","item":"p","round":1,"ballot":{"points":{"a":1.5}}})",
              R"({"type":"act","id":"12345678","do":"dance"})", R"({"type":"act","id":"12345678","do":"show","qr":1})",
-             R"({"type":"dance","id":"12345678"})"}) {
+             R"({"type":"drafts","id":"12345678"})", R"({"type":"dance","id":"12345678"})"}) {
         const auto read = read_message(wrong);
         REQUIRE(std::holds_alternative<bad_message>(read));
         CHECK(std::get<bad_message>(read).id == "12345678");

@@ -40,7 +40,7 @@ test('an assistant may send the listed commands and no other', async (t) => {
 
 test('an assistant may send the listed messages and no other', async (t) => {
   const { assistant } = await start(t),
-    fields = { item: 'shown', round: 1, ballot: {}, text: 'When?', question: 1, host: 'a' };
+    fields = { item: 'shown', round: 1, ballot: {}, text: 'When?', question: 1, host: 'a', items: [] };
   for (const type of clientMessages().filter((one) => !ALLOWED_MESSAGES.includes(one))) {
     assistant.send({ type, id: `sample-${type}`, ...fields });
     assert.equal((await assistant.next((reply) => reply.type === 'refused')).reason, 'not-allowed', type);
