@@ -48,6 +48,7 @@ const messages = {
   arrivals: [{ item: marks(MESSAGE), round: 1 }],
   rest: [{ text: marks(MESSAGE) }],
   follow: [{ item: marks(MESSAGE) }],
+  drafts: [{ items: [marks(MESSAGE)] }],
   board: [{ item: marks(MESSAGE), round: 1 }],
   ping: [{ t: marks(MESSAGE) }],
 };
