@@ -53,6 +53,20 @@ async function assertFits(phone) {
 inEachEngine(
   'a participant without the projector',
   (place) => {
+    test('sees results by group that lack the late ballots of a reopened vote, and is told so', async (t) => {
+      const agenda = agendaWith('choice'),
+        running = await server(t, { ...agenda, settings: { ...agenda.settings, group_limit: 3 } }),
+        desk = await facilitator(t, running),
+        crowd = await voters(t, running, Array(4).fill(['tanneries', 'designers']).flat()),
+        phone = await Phone.open(await place.context(t), running, { group: 'tanneries', lang: 'en' });
+      await runVote(desk, crowd, 'choice', [...CHOICES, ...CHOICES]);
+      await runVote(desk, crowd.slice(6), 'choice', CHOICES.slice(1));
+      await desk.act('reveal', { item: 'choice' });
+      await desk.act('show', { item: 'choice', view: 'groups' });
+      await seesText(phone, '[data-by-group]', /some ballots of other groups \(voting was reopened\)/);
+      await assertFits(phone);
+    });
+
     test('sees results by group, the explanation and the question being answered, while the room does', async (t) => {
       const { running, desk, crowd, phone } = await workshop(place, t, 'choice', 'dots');
       await phone.joins('tanneries');
