@@ -105,7 +105,7 @@ export function judged(goals, rounds) {
         measure.name ? `${what}: ${measure.name}` : what,
         bound(measure, measure.most ?? measure.least),
         `${shown(value)} ${measure.unit} ${beside}`.trim(),
-        values.map(shown).join(' '),
+        is_valid ? `${shown(Math.min(...values))}–${shown(Math.max(...values))}` : values.map(shown).join(' '),
         verdict,
       ];
       return { row, cells: text, reached, is_valid };
@@ -128,7 +128,7 @@ export function detailTable({ cells, details: { heads, rowsOf } }, rounds) {
 
 export const goalTable = (lines) =>
   table(
-    ['Row', 'Measure', 'Target', 'Median', 'Each round', 'Result'],
+    ['Row', 'Measure', 'Target', 'Median', 'Range', 'Result'],
     lines.map(({ cells }) => cells),
     2,
   );

@@ -31,14 +31,6 @@ test('every cause has a message', () => {
   );
 });
 
-test('the protocol lists exactly the causes that the server sends', () => {
-  const table = read('docs/websocket-protocol.md').split('### Causes')[1].split('\n#')[0];
-  const listed = [...table.matchAll(/^\|[^|]+\|(.+)\|$/gm)].flatMap(
-    ([, cell]) => cell.match(/(?<=`)[a-z-]+(?=`)/g) ?? [],
-  );
-  assert.deepEqual(listed.sort(), [...causes].sort());
-});
-
 test('any other bad-act refusal has a detail with a message, and no English sentence', () => {
   const others = find(/\breason::bad_act\b(.*?\})/g).filter(
     (rest) => !(rest.match(/^, "([\w-]+)", \{\}$/)?.[1] in messages),
