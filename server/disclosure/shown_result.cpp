@@ -243,11 +243,11 @@ json groups_view(
     attendance could = of.could_vote(it, round);
     const terms_limit of_each =
         round.status == item_status::open ? terms_limit{.bytes = groups_bytes_while_open / groups.size()} : on_phones;
-    // This view is cached until the next ballot, so the totals of an open round would go out of date.
-    people_by_group people =
-        round.status == item_status::closed ? attendance_by_group(of, it, round) : people_by_group{};
+    // This view is cached until the next ballot, so the totals of an open round would go out of date. Beside a total,
+    // ballots that a reopening moved out of their group would look like people who did not vote.
+    const bool has_totals = round.status == item_status::closed && round.list.ungrouped == 0;
+    people_by_group people = has_totals ? attendance_by_group(of, it, round) : people_by_group{};
     could.by_group.emplace(ungrouped_ballots, round.list.ungrouped);
-    if (!people.empty()) people.emplace(ungrouped_ballots, round.list.ungrouped);
     json all = json::array();
     for (const group_outcome& group : groups) {
         all.push_back(group_view(of, it, could, group, of_each));
@@ -267,12 +267,16 @@ bool has_supporters(const item& vote, const vote_round& round) {
 }
 
 // `groups` is what groups_view gives.
-std::vector<compared_group> compared_groups(const item& vote, const json& groups) {
+std::vector<compared_group> compared_groups(const item& vote, const vote_round& round, const json& groups) {
     std::vector<compared_group> all;
-    for (const json& group : groups)
-        if (group["result"]["turnout"]["counted"] > 0)
-            all.push_back({group["id"].get<std::string>(), !group.contains("merged") && group["id"] != "none",
-                group_figures(vote, group["result"])});
+    for (const json& group : groups) {
+        if (group["result"]["turnout"]["counted"] == 0) continue;
+        const auto id = group["id"].get<std::string>();
+        const auto voted = round.voted.find(id);
+        const bool has_all = voted != round.voted.end() && group["ballots"] == voted->second;
+        all.push_back({id, !group.contains("merged") && id != "none", group_figures(vote, group["result"]),
+            round.list.ungrouped == 0 || has_all});
+    }
     return all;
 }
 
@@ -389,7 +393,7 @@ shown_result show(
         const json groups = groups_view(of, it, round, counted.groups);
         shown.groups = groups.dump();
         if (has_findings(of, it, round))
-            shown.found = findings_of(it.plan, counted, decided, compared_groups(it.plan, groups), supporters);
+            shown.found = findings_of(it.plan, counted, decided, compared_groups(it.plan, round, groups), supporters);
         if (shown.found) shown.findings = to_json(*shown.found, it.plan).dump();
     }
     if (round.status == item_status::closed && (shown.bytes() > told_bytes_max || has_cut_topics))

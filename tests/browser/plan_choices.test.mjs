@@ -65,7 +65,7 @@ inEachEngine(
     test('a tie in an election is settled without sending its winners to a vote that waits for another', async (t) => {
       const [election] = tiedAgenda.items,
         items = [
-          { ...election, id: 'board', priorities: false },
+          { ...election, id: 'board', priorities: undefined, role: 'election' },
           { id: 'ideas', kind: 'vote', title: 'Ideas', method: 'words', as: 'cards' },
           {
             id: 'priorities',
@@ -82,12 +82,15 @@ inEachEngine(
         [stage, desk] = [await Stage.open(context, day.running), await Desk.open(context, day.running)];
       await desk.setsLanguage('en');
       await desk.presses('carry');
+      await desk.presses('carry-back');
       await desk.click('[data-option="water"] [data-act="carry-tick"]');
       await desk.sees('the main button', () =>
         document.querySelector('[data-act="carry-take"]').textContent.includes('Record the tie-break'),
       );
+      await desk.fills('[data-field="tie-method"]', 'By lot');
       await desk.presses('carry-take');
       await desk.sees('the form has gone', () => !document.querySelector('.next-ballot'));
+      assert.match(await day.running.read('report.html?lang=en'), /was settled in favour of .*? Reason: .*?By lot/u);
       await desk.page.press('Space');
       await stage.shows({ item: 'ideas' });
       assert.deepEqual((await day.running.results()).items[0].rounds[0].result.decision.options, ['lab', 'water']);

@@ -140,3 +140,43 @@ test(`the findings equal those of a model, with seed ${seed}`, async (t) => {
     'the rooms have findings, ties and none',
   );
 });
+
+test('after a reopening, nothing is claimed of a group that lacks some of its ballots', async (t) => {
+  const on = (option) => ({ points: { [option]: POINTS } }),
+    // The makers prefer "b" until their two latecomers vote, and the banks' first choice loses.
+    early = [
+      ...['b', 'b', 'a'].map((option) => ['makers', option]),
+      ...['a', 'a', 'a', 'a'].map((option) => ['traders', option]),
+      ...['c', 'c', 'c'].map((option) => ['banks', option]),
+      ...['a', 'a', 'a'].map((option) => ['schools', option]),
+    ],
+    late = [
+      ['makers', 'a'],
+      ['makers', 'a'],
+      ['traders', 'a'],
+    ],
+    all = [...early, ...late],
+    groups = ['makers', 'traders', 'banks', 'schools'].map((id) => ({ id, name: id })),
+    options = OPTIONS.map((id) => ({ id, text: id })),
+    vote = poll('vote', { method: 'dots', role: 'priorities', params: { dots: POINTS, seats: 1 }, options }),
+    hellos = all.map(([group]) => ({ group })),
+    day = await openWorkshop(t, [vote], hellos, { groups, settings: { group_limit: 3 } });
+  await day.vote(
+    'vote',
+    early.map(([, option]) => on(option)),
+  );
+  await day.act('close', { item: 'vote' });
+  await day.act('open', { item: 'vote' });
+  for (const [at, [, option]] of late.entries()) await day.cast(early.length + at, 'vote', on(option));
+  await day.act('close', { item: 'vote' });
+  const desk = await Page.open(day.server, { role: 'facilitator', key: day.server.keys.facilitator }),
+    { findings, groups: shown } = tallyOf(await desk.reloadWhenCounted(), 'vote', 1);
+  desk.close();
+  assert.equal(shown.find(({ id }) => id === 'makers').ballots, 3);
+  assert.ok(shown.every(({ of }) => of === undefined));
+  assert.deepEqual(
+    findings.first_choice.options.map(({ id, most }) => [id, most.map((at) => findings.groups[at])]),
+    [['c', ['banks']]],
+  );
+  assert.deepEqual([findings.support.people, findings.difference, findings.incomplete], [11, undefined, true]);
+});

@@ -107,7 +107,7 @@ test('rounds, annulments and tie-breaks are each told with the result before the
   await act('void', { round: 2, text: 'Wrong again' });
   const expected = [
     /^Round 2 was opened, after 3 people had voted in round 1\. Until then, the vote had adopted “A”\. The check code/u,
-    /^The facilitator broke a tie in favour of “C”\. That choice no longer applies\..*tie between “B”, “C”/u,
+    /^The facilitator recorded that a tie was settled in favour of “C”\. That choice no longer applies\..*tie between “B”, “C”/u,
     /^The facilitator annulled round 2\. The reason given was “Wrong list”\. Until then, the vote had adopted “C”/u,
     /^The facilitator reversed the annulment of round 2\./u,
     /^The facilitator annulled round 2\. The reason given was “Wrong again”\..*now adopts “A”\.$/u,
@@ -141,6 +141,40 @@ test('a runoff that tied again or was annulled settles nothing', async (t) => {
   assert.match(await lastEvent(day), /ended in another tie\..*still a tie between “A”, “B”/u);
   await day.desk.act('void', { item: 'r', text: 'Too few' });
   assert.match((await frontOf(day)).events[0].text, /was annulled, so it settled nothing/u);
+});
+
+test('a tie that is settled after a tied runoff is undecided in no document, and its method is quoted', async (t) => {
+  const day = await dayWithRunoff(t, 'ab');
+  await day.desk.act('tiebreak', { item: 'v', options: ['b'], text: 'By lot' });
+  assert.match(await lastEvent(day), /a tie was settled in favour of “B”\. Reason: “By lot”\./u);
+  const minutes = (await wordOf(day, 'en', 'minutes')).map(({ text }) => text).join('\n');
+  for (const text of [textOf(String(await day.file('report.html?lang=en'))), minutes]) {
+    assert.match(text, /The runoff tied too, and the tie was settled afterwards/u);
+    assert.doesNotMatch(text, /Undecided|still need to decide/u);
+  }
+  await assertRecountAgrees(day.running);
+});
+
+test('the explanation of a settled tie names no more winners than places', async (t) => {
+  const items = [{ ...vote, params: { seats: 2 } }],
+    day = await StrategyDay.open(t, { languages: ['en'], items }),
+    report = async () => textOf(String(await day.file('report.html')));
+  await day.holds('v', choices('aabc'));
+  assert.match(await report(), /since some tie/u);
+  await day.desk.act('tiebreak', { item: 'v', options: ['b'] });
+  assert.doesNotMatch(await report(), /since some tie/u);
+});
+
+test('the report has a replaced vote after the votes that count', async (t) => {
+  const day = await open(t);
+  await day.holds('v', choices('aab'));
+  await day.desk.act('void', { item: 'v', text: 'An option was missing', then: 'replace', what: { ...vote, id: 'w' } });
+  await day.holds('w', choices('bbc'));
+  const sheets = String(await day.file('report.html')).matchAll(/<section class="sheet[^>]*data-item="(\w+)"/gu);
+  assert.deepEqual(
+    [...sheets].map(([, id]) => id),
+    ['w', 'v'],
+  );
 });
 
 test('a runoff whose tie is gone no longer applies', async (t) => {

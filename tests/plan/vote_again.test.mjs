@@ -137,7 +137,7 @@ test('tied priorities can all be adopted, and the documents say who decided it; 
   for (const name of ['strategy.docx', 'minutes.docx'])
     assert.match(plain(wordText(await day.file(name))), notice, name);
   for (const name of ['strategy.docx', 'minutes.docx'])
-    assert.doesNotMatch(plain(wordText(await day.file(name))), /broke the tie/, name);
+    assert.doesNotMatch(plain(wordText(await day.file(name))), /settled without a vote/, name);
   for (const name of ['votes.csv', 'report.html']) assert.match(plain(String(await day.file(name))), notice, name);
   await assertVerified(day);
 });

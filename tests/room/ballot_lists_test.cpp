@@ -127,8 +127,9 @@ TEST_CASE("a second list names a group only on ballots that could belong to seve
             const auto people = [&](const group_ballots& voters) {
                 return voters.contains(group["id"]) ? voters.at(group["id"]) : 0;
             };
-            CHECK(
-                group["of"] == (group.contains("merged") ? group["ballots"].get<int>() : people(early) + people(late)));
+            // Beside a total, the ballots that left their group would look like people who did not vote.
+            const int total = group.contains("merged") ? group["ballots"].get<int>() : people(early) + people(late);
+            CHECK(group.value("of", 0) == (ungrouped == 0 ? total : 0));
         }
         CHECK(result["explained"].contains("robust") == (ungrouped == 0));
         day.step(next);

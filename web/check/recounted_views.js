@@ -42,12 +42,13 @@ function tallyOf(book, item, described) {
   for (const { turnout } of result ? [result, ...groups.map((/** @type {any} */ group) => group.result)] : [])
     for (const name of ['ballots', 'empty', 'invalid', 'counted']) turnout[name] = Number(turnout[name]);
   if (result?.sheets) result.sheets = unchangedProjects(item.rounds[described.round - 1], result.sheets);
-  const people = described.attendance.groups;
-  if (people)
+  const people = described.attendance.groups,
+    round = item.rounds[described.round - 1];
+  if (people && !round.ungrouped)
     for (const group of groups) {
       /** @type {string[]} */
       const ids = group.merged ?? [group.id === 'none' ? '' : group.id];
-      group.of = peopleOfGroups(item.rounds[described.round - 1], people, ids);
+      group.of = peopleOfGroups(round, people, ids);
     }
   return { item: item.id, entry: book.entries, ...described };
 }

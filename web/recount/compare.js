@@ -255,7 +255,7 @@ function compareRound(item, round, mine, shown, check) {
     const checkGroup = (what, log, value, place) => check(what, log, value, { ...place, group: group.id });
     checkGroup('ballots', group.ballots, other.ballots);
     checkGroup('voters', group.voters, other.voters);
-    const people = mine.status === 'closed' ? mine.attendance.groups : undefined;
+    const people = mine.status === 'closed' && !round.ungrouped ? mine.attendance.groups : undefined;
     if (has_attendance)
       checkGroup('attendance', people && peopleOfGroups(round, people, listsOf([group])[0]), other.of);
     compareResult(round, group.result, other.result ?? {}, checkGroup);

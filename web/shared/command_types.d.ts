@@ -35,7 +35,7 @@ interface CommandMembers {
   cards: 'count' | 'group';
   reissue: 'card';
   revoke: 'card';
-  tiebreak: 'item' | 'round' | 'options' | 'mode';
+  tiebreak: 'item' | 'round' | 'options' | 'mode' | 'text';
   chart: 'item' | 'chart';
   reset: never;
   update: 'item' | 'what';

@@ -67,8 +67,10 @@ export function describeFindings(i18n, item, findings, known) {
   function cardOf(kind) {
     const finding = findings[kind],
       label = i18n.t(kind === 'support' && !finding?.people ? 'finding_shared' : `finding_${kind}`);
-    if (!finding)
-      return kind === 'difference' ? [{ kind, label, sentence: i18n.t('finding_no_difference'), bars: [] }] : [];
+    if (!finding) {
+      const is_level = kind === 'difference' && !findings.incomplete;
+      return is_level ? [{ kind, label, sentence: i18n.t('finding_no_difference'), bars: [] }] : [];
+    }
     const [first] = finding.options,
       bars = finding.figures.map(([value, fill], at) => ({
         text: cellText(i18n, item, value),

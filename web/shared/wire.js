@@ -316,7 +316,7 @@ export const SOURCES_MAX = 200;
 /** @typedef {[Cell, number]} GroupFigure what a group says of an option, and its bar in thousandths of the longest */
 /** @typedef {{id:string, most:number[], least:number[], joint:boolean}} FoundOption `most`, `least`: positions in the findings' `groups` */
 /** @typedef {{options:FoundOption[], count:number, figures:GroupFigure[], people?:number, ballots?:number}} Finding the first few of `count` options, and each group's figure for the first */
-/** @typedef {{groups:string[], support?:Finding, difference?:Finding, first_choice?:Finding}} Findings */
+/** @typedef {{groups:string[], support?:Finding, difference?:Finding, first_choice?:Finding, incomplete?:true}} Findings `incomplete`: a group lacks ballots, so the groups are not compared */
 /** @typedef {{options:string[], text?:T}} AgreedPriority */
 /** @typedef {{added:number, combined:number, reworded:number, at:number, vote?:{item:string, for:Wire, against:Wire, weighted:boolean}}} AgreementSummary */
 /** @typedef {{list?:AgreedPriority[], summary?:AgreementSummary, draft?:AgreedPriority[], suspended?:AgreedPriority[], proposed?:AgreedPriority[], motion?:string, pending?:true, needs_vote?:true}} Agreement `list` is in force; `proposed` was put to `motion`, which is `pending` or has not passed */

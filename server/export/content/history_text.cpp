@@ -60,6 +60,10 @@ std::string groups_sentence(const voice& in, word say, const std::vector<option>
     return names.empty() ? "" : in(say, joined(names, in(words::and_)));
 }
 
+std::string reason_sentence(const voice& in, const result_event& event) {
+    return event.reason.empty() ? "" : in(words::pair, in(words::reason), quoted_name(in, in.text(event.reason))) + ".";
+}
+
 std::string what_happened(const voice& in, const decision& of, const result_event& event) {
     const std::string round = in.number(std::uint64_t{event.round}),
                       round_before = in.number(std::uint64_t{event.before.round}),
@@ -78,8 +82,9 @@ std::string what_happened(const voice& in, const decision& of, const result_even
         case event_kind::tie_break:
             if (const auto& choice = of.decided.tie_break; choice && event.options.size() > choice->places)
                 return in(words::history_tie_adopted, subject);
-            return event.options.empty() ? std::string(in(words::history_tie_break_withdrawn))
-                                         : in(words::history_tie_broken, subject);
+            return event.options.empty()
+                ? std::string(in(words::history_tie_break_withdrawn))
+                : sentences({in(words::history_tie_broken, subject), reason_sentence(in, event)});
         case event_kind::cards_blocked: return in(words::history_cards_blocked, round, in.number(event.blocked_cards));
         case event_kind::attendance:
             return sentences(
@@ -87,8 +92,7 @@ std::string what_happened(const voice& in, const decision& of, const result_even
                      event.present_before == 0 ? in.number(event.present)
                                                : in(words::history_present_instead, in.number(event.present),
                                                      in.number(event.present_before))),
-                    in(words::pair, in(words::reason), quoted_name(in, in.text(event.reason))) + ".",
-                    std::string(in(words::history_outside_check_code))});
+                    reason_sentence(in, event), std::string(in(words::history_outside_check_code))});
         case event_kind::groups_changed: break;
     }
     return sentences({groups_sentence(in, words::history_groups_added, event.added),

@@ -201,6 +201,17 @@ void mark_lapsed_runoffs(minutes& told) {
     }
 }
 
+// Such a runoff would otherwise read as a seat that is still undecided.
+void mark_settled_runoff_ties(minutes& told) {
+    for (decision& one : told.decisions) {
+        if (!one.plan.runoff_of || !one.stands || one.decided.is != verdict::kind::tied) continue;
+        const decision* tied = told.of(one.plan.runoff_of->item);
+        if (tied == nullptr || tied->decided.is != verdict::kind::adopted) continue;
+        one.sheet.says = {{"runoff_tied_settled", {}}};
+        one.why.tie = {};
+    }
+}
+
 // To the documents, a long list or a vote that only looked like one on priorities is a decision or a poll.
 void demote_unused_priorities(minutes& told) {
     const auto& used = told.strategy.plan.priority_votes;
@@ -348,6 +359,7 @@ minutes minutes_of(const chronicle& of, utc_seconds now, disclosure::audience re
         for (const vote_round& round : it->rounds) told.decisions.push_back(decision_of(of, *it, round, reader));
     }
     mark_lapsed_runoffs(told);
+    mark_settled_runoff_ties(told);
     demote_unused_priorities(told);
     number_listed_votes(state, told);
     add_earlier_motions(state, told);

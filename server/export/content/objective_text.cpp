@@ -122,6 +122,15 @@ std::string agreement_line(const voice& in, const plan_vote& vote) {
         " ");
 }
 
+std::string agreed_list_text(const voice& in, const strategy_plan& plan, std::string_view item) {
+    const auto vote = std::ranges::find(plan.votes, item, &plan_vote::item);
+    if (vote == plan.votes.end() || !vote->agreement) return {};
+    std::vector<std::string> titles;
+    for (const plan_objective& one : plan.objectives)
+        if (one.item == item && !one.is_dropped_by_room) titles.push_back(quoted_name(in, in.text(one.text)));
+    return agreement_line(in, *vote) + " " + in(words::pair, in(words::agreed_title), joined(titles, in(words::and_)));
+}
+
 std::string agreement_lines(const voice& in, const strategy_plan& plan) {
     std::vector<std::string> lines;
     for (const plan_vote& vote : plan.votes)

@@ -32,6 +32,9 @@ std::string origin_sentences(const voice& in, const plan_objective& of);
 // How the vote's objectives differ from its result, and who agreed that; "" if they are its result.
 std::string agreement_line(const voice& in, const plan_vote& vote);
 
+// That line and the list itself, for a summary of the vote `item`. "" if no list was agreed after it.
+std::string agreed_list_text(const voice& in, const strategy_plan& plan, std::string_view item);
+
 // The same for all votes of the plan.
 std::string agreement_lines(const voice& in, const strategy_plan& plan);
 

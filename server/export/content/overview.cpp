@@ -1,7 +1,9 @@
 #include "server/export/content/overview.hpp"
 
 #include "server/export/content/notice_text.hpp"
+#include "server/export/content/objective_text.hpp"
 #include "server/export/content/sheet_text.hpp"
+#include "server/export/content/strategy_parts.hpp"
 #include "server/export/content/vote_scope.hpp"
 #include "server/export/words.hpp"
 
@@ -46,7 +48,9 @@ std::vector<overview_group> overview_of(const voice& in, const minutes& told) {
         } else if (one.decided.is == verdict::kind::opinion) {
             opinions.rows.push_back({&one, foremost(in, one), beside_result_in_full(in, one)});
         } else {
-            add(adopted, verdict_part(in, one, true));
+            add(adopted,
+                joined_nonempty({verdict_part(in, one, true), agreed_list_text(in, told.strategy.plan, one.plan.id)},
+                    in.sheet("then")));
             add(open, verdict_part(in, one, false));
         }
     }

@@ -23,7 +23,8 @@ public:
         if (!is_log) add_phrase("channels", channels_text(in_, of_.by_channel));
         add_answers();
         add_sorting();
-        if (is_report || is_log) add_count("superseded", words::replaced, "superseded");
+        // A working group's sheet is saved many times while it is written.
+        if ((is_report || is_log) && !is_by_tables(of_.plan)) add_count("superseded", words::replaced, "superseded");
         if (is_report) add_record();
         if (is_under_chart && of_.plan.ballots != secrecy::pseudonymous) add_phrase("secrecy", secrecy_text(in_, of_));
         if (!of_.check.empty() && (is_report || (is_under_chart && shows_check_code(of_.plan))))
@@ -90,7 +91,10 @@ private:
     }
 
     void add_record() {
-        if (!of_.refused.empty()) add("refused", words::refused, refused_text(in_, of_));
+        // After a reopening, the same people may have sent their ballots again. The audit annex keeps the number.
+        const bool was_reopened =
+            std::ranges::any_of(of_.notices, [](const notice& one) { return one.kind.starts_with("reopen"); });
+        if (!of_.refused.empty() && !was_reopened) add("refused", words::refused, refused_text(in_, of_));
         if (of_.opened) list_.push_back({"opened", std::string(in_(words::opened)), "", of_.opened->at});
         if (of_.closed) list_.push_back({"closed", std::string(in_(words::closed)), "", of_.closed->at});
         add("secrecy", words::secrecy, secrecy_text(in_, of_));

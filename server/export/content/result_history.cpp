@@ -68,6 +68,7 @@ std::optional<result_event> begin_event(const workshop& state, const entry& what
             if (command.texts == round->tie_break) return std::nullopt;
             event.is = kind::tie_break;
             event.options = command.texts;
+            event.reason = command.text;
             break;
         case deed::attendance:
             event.is = kind::attendance;

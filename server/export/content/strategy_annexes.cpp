@@ -8,6 +8,7 @@
 #include "server/export/content/formal_record.hpp"
 #include "server/export/content/history_text.hpp"
 #include "server/export/content/idea_sources.hpp"
+#include "server/export/content/objective_text.hpp"
 #include "server/export/content/participation_text.hpp"
 
 #include <sawt/reasons.hpp>
@@ -168,6 +169,8 @@ strategy_table summary_table(const voice& in, const minutes& told) {
     if (bases.size() == 1) table.heads[3] += " (" + *bases.begin() + ")";
     for (std::size_t i = 0; i < votes.size(); ++i) {
         const decision& vote = *votes[i];
+        std::string& outcome = table.rows[i][2].text;
+        outcome = joined_nonempty({outcome, agreed_list_text(in, told.strategy.plan, vote.plan.id)}, "\n");
         strategy_cell &result = table.rows[i][2], &ballots = table.rows[i][3];
         if (bases.size() > 1)
             ballots.beneath = joined_nonempty({content::turnout_basis_text(in, vote), ballots.beneath}, "\n");

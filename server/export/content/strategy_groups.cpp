@@ -25,7 +25,8 @@ public:
     std::vector<std::string> points() const {
         std::vector<std::string> all;
         if (!found_.support.empty()) all.push_back(support());
-        all.push_back(found_.difference.empty() ? std::string(in_(words::finding_no_difference)) : difference());
+        if (found_.compares_groups)
+            all.push_back(found_.difference.empty() ? std::string(in_(words::finding_no_difference)) : difference());
         for (const option_finding& one : found_.first_choices)
             all.push_back(point(words::finding_first_choice, {one},
                 in_(one.is_joint ? words::finding_joint_first_of : words::finding_first_of, names(one.most))));

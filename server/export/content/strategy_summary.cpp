@@ -167,7 +167,10 @@ std::string projects_sentences(const voice& in, const strategy_plan& plan) {
     std::vector<std::string> sentences;
     if (proposed > 0) sentences.push_back(in(words::summary_proposed, rational(proposed)));
     if (not_adopted > 0) sentences.push_back(in(words::summary_not_adopted, rational(not_adopted)));
-    if (const auto chosen = std::ranges::count(planned_projects(plan), true, &plan_project::is_chosen); chosen > 0)
+    const auto chosen = std::ranges::count(planned_projects(plan), true, &plan_project::is_chosen);
+    if (proposed > 1 && not_adopted == 0 && std::cmp_equal(chosen, proposed))
+        sentences.emplace_back(in(words::summary_none_left_out));
+    else if (chosen > 0)
         sentences.push_back(in(words::summary_selected, rational(chosen)));
     sentences.push_back(review_projects_text(in, plan));
     sentences.push_back(organisers_changes_text(in, plan));

@@ -68,8 +68,11 @@ report report_of(const minutes& told, const report_options& options) {
     if (const strategy_plan& plan = told.strategy.plan; !plan.objectives.empty() || !plan.not_adopted.empty())
         body += strategy_html(strategy_of(in, told.strategy, true));
     body += situation_analysis(in, told);
-    for (const decision& one : told.decisions)
-        if (one.speaks && one.status != item_status::waiting) body += vote_sheet(in, told, history, one) + "\n";
+    // A replaced vote shares its replacement's number, so it follows all the votes that count.
+    for (const bool is_replaced : {false, true})
+        for (const decision& one : told.decisions)
+            if (one.speaks && one.status != item_status::waiting && one.is_replaced == is_replaced)
+                body += vote_sheet(in, told, history, one) + "\n";
     body += audience_questions(in, told);
     if (options.has_annex) body += appendix(in, told);
     return whole_page(in, title, style, "data:", body);

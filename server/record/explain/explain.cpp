@@ -46,6 +46,7 @@ void tell_tie_break(const facts& f, telling& t, const std::vector<std::string>& 
     for (std::uint32_t option = 0; option < ids.size(); ++option)
         if (std::find(chosen.begin(), chosen.end(), ids[option]) != chosen.end()) options.push_back(option);
     std::erase_if(t.tie, [](const sentence& one) { return one.what == say::tie_kept; });
+    std::erase_if(t.decided, [](const sentence& one) { return one.what == say::seats_more; });
     t.tie.push_back({how, {{"chosen", names_of(f, options)}}});
 }
 

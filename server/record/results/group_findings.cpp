@@ -54,7 +54,8 @@ public:
         std::map<std::size_t, option_finding> lost;
         for (std::size_t group = 0; group < groups_.size(); ++group) {
             const auto first = leaders(options_, 0, [&](std::size_t option) { return fill(group, option); });
-            if (!groups_[group].is_named || !std::ranges::all_of(first, has_lost)) continue;
+            if (!groups_[group].is_named || !groups_[group].is_complete || !std::ranges::all_of(first, has_lost))
+                continue;
             for (const option_finding& choice : first) {
                 option_finding& one = lost.try_emplace(choice.option, choice).first->second;
                 one.most.push_back(group);
@@ -136,14 +137,19 @@ std::optional<group_findings> findings_of(const item& vote, const round_result& 
     if (groups.size() < 2 || decided.is == verdict::kind::annulled) return std::nullopt;
     group_findings found{std::move(groups)};
     const group_comparison compare(vote, counted, found.groups);
-    found.support = supporters.empty() ? compare.most_shared() : compare.most_people(supporters);
+    found.compares_groups = std::ranges::all_of(found.groups, &compared_group::is_complete);
+    if (!supporters.empty())
+        found.support = compare.most_people(supporters);
+    else if (found.compares_groups)
+        found.support = compare.most_shared();
     if (!supporters.empty() && !found.support.empty()) {
         found.people = supporters[found.support.front().option];
         found.ballots = counted.cast.ballots;
     }
-    found.difference = compare.largest_difference();
+    if (found.compares_groups) found.difference = compare.largest_difference();
     if (decided.is == verdict::kind::adopted || decided.is == verdict::kind::tied)
         found.first_choices = compare.lost_first_choices(decided);
+    if (!found.compares_groups && found.support.empty() && found.first_choices.empty()) return std::nullopt;
     return found;
 }
 
@@ -152,6 +158,7 @@ nlohmann::json to_json(const group_findings& found, const item& vote) {
     for (const compared_group& group : found.groups) all["groups"].push_back(group.id);
     if (!found.support.empty()) all["support"] = finding_json(found, found.support, vote);
     if (found.people > 0) all["support"].update({{"people", found.people}, {"ballots", found.ballots}});
+    if (!found.compares_groups) all["incomplete"] = true;
     if (!found.difference.empty()) all["difference"] = finding_json(found, found.difference, vote);
     if (!found.first_choices.empty()) all["first_choice"] = finding_json(found, found.first_choices, vote);
     return all;

@@ -40,6 +40,7 @@ import { basisOf, changesOf, isAnnulled, keptOptions, optionsFrom, sourceOf } fr
  * @property {string} method
  * @property {number | null} seats null: as many as fit the options
  * @property {boolean} [updating] `into` was made from this outcome, which has changed since
+ * @property {string} [tie_method] how an election's tie was settled, such as by lot
  * @property {T} [runoff] the title of a runoff, which is made instead
  * @property {boolean} meant somebody asked for it or changed something, or a vote waits for it: the next key puts it on the ballot, and else leads on
  * @property {number} tried how often it was to be put there

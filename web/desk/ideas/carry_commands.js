@@ -151,8 +151,10 @@ export function createCarrying(desk, dialogs, { show, open }) {
     const begun = draftOf(asked),
       options = tieBreakOf(desk.state, asked, pick);
     if (options) {
-      const mode = addedPlaces(desk.state, asked, options) > 0 ? { mode: 'add-places' } : {};
-      if (!(await performAll([{ do: 'tiebreak', item: asked.item, round: asked.round, options, ...mode }]))) return;
+      const mode = addedPlaces(desk.state, asked, options) > 0 ? { mode: 'add-places' } : {},
+        text = asked.tie_method?.trim(),
+        more = { ...mode, ...(text && { text }) };
+      if (!(await performAll([{ do: 'tiebreak', item: asked.item, round: asked.round, options, ...more }]))) return;
     }
     if (asked.into === TIE_BREAK_ONLY && asked.runoff === undefined) {
       begun.forget();

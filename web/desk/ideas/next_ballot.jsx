@@ -297,6 +297,16 @@ function NextBallotForm({ choices }) {
           />
         ))}
       </ol>
+      {chosen && source.role === 'election' && (
+        <TextField
+          name="tie-method"
+          label={t('carry_tie_method')}
+          hint={t('carry_tie_method_hint')}
+          maxLength={200}
+          value={choices.tie_method ?? ''}
+          onChange={(tie_method) => commands.sayCarry({ tie_method })}
+        />
+      )}
       {only_settles && <Disclosure label={t('more_steps')}>{target_fields}</Disclosure>}
     </Frame>
   );

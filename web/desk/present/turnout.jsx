@@ -2,6 +2,7 @@
 
 import { channelWords } from '../../shared/channels.js';
 import { currentRound, describeRound } from '../../shared/current_round.js';
+import { UNGROUPED_BALLOTS } from '../../shared/group_ids.js';
 import { groupName } from '../../shared/group_table.js';
 import { isByTables } from '../../shared/projects.js';
 import { secrecyOf } from '../../shared/secrecy.js';
@@ -109,10 +110,13 @@ const joined = ({ state }) =>
 function turnoutByGroup({ i18n, state }, tally, is_final) {
   const { room, workshop } = state,
     known = workshop?.groups ?? [],
-    parts = tally?.groups ?? [];
-  if (!is_final && room.item === tally?.item)
+    parts = tally?.groups ?? [],
+    // After a reopening, a result may count a few ballots outside their groups. It is then no measure of their turnout.
+    is_incomplete = parts.some(({ merged }) => merged?.includes(UNGROUPED_BALLOTS)),
+    is_latest = room.item === tally?.item && state.items[room.item ?? '']?.round === tally?.round;
+  if (is_incomplete ? is_latest : !is_final && room.item === tally?.item)
     return (room.groups ?? []).map(({ id, voted = 0, of }) => ({ id, name: nameOf(state, id), count: voted, of }));
-  if (parts.length === 0) return [];
+  if (parts.length === 0 || is_incomplete) return [];
   const counted = new Set(parts.flatMap(({ id, merged = [] }) => [id, ...merged]));
   return [
     ...parts.map((part) => ({

@@ -1,6 +1,7 @@
 // The dialogs that commands and buttons open. Commands reach them through `desk.dialogs`, and so stay free of views.
 
 import { whilePending } from '../../shared/pending.js';
+import { hasAnonymousBallots } from '../../shared/secrecy.js';
 import { openLatecomersDialog } from '../access/latecomers_dialog.jsx';
 import { LinksDialog, TabletDialog } from '../access/links_dialog.jsx';
 import { AgreeDialog } from '../agreement/agree_dialog.jsx';
@@ -81,6 +82,7 @@ export function createDialogs(desk) {
           item.agreement?.list && t('agree_suspends'),
           has_tie_break && t('reopen_tie_text'),
           t(has_limits ? 'reopen_limits_text' : 'reopen_text'),
+          hasAnonymousBallots(item) && t('reopen_reveals'),
         ]
           .filter(Boolean)
           .join(' '),

@@ -51,6 +51,14 @@ test('a bullet in the place of a missing number is an option', () => {
   assert.equal(optionsOf('1. Quality\n2. Exports\n- Training\n3. Energy').length, 3);
 });
 
+test('a line that follows a numbered list after a gap is left out, and can be included', () => {
+  const text = '1. Quality\n2. Exports\n\nأخوكم أبو خالد';
+  assert.deepEqual(optionsOf(text), ['Quality', 'Exports']);
+  assert.equal(optionsOf(text, { included: ['أخوكم أبو خالد'] }).length, 3);
+  assert.equal(optionsOf('1. Quality\n2. Exports\nTraining').length, 3);
+  assert.equal(optionsOf('1. Quality\n\n2. Exports\n\nTraining').length, 3);
+});
+
 test('the sub-points can be the options, and a point without any stays one', () => {
   const text = '1. Quality\n- Laboratory\n- Standards\n2. Exports';
   assert.deepEqual(optionsOf(text, { sub_points: true }), ['Laboratory', 'Standards', 'Exports']);

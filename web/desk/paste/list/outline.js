@@ -62,6 +62,8 @@ function roleAfter({ text, indent, follows_blank, is_apart }, { line: last, chil
     last.emphasis?.startsWith('#') || children.length < Math.max(expected, Number(endsWithColon(last.text)));
   if (!is_apart && (is_expected || indent > last.indent + INDENT_TOLERANCE)) return 'description';
   const is_sentence = endsSentence(text) || isQuestion(text) || endsWithColon(text);
+  // Whoever numbers a list and then leaves a gap is signing off, in words that no vocabulary can list.
+  if (follows_blank && !is_apart && last.mark?.value !== undefined && !last.follows_blank) return 'remark';
   return wordCount(text) >= (is_sentence ? 4 : follows_blank ? 7 : Infinity) ? 'remark' : 'option';
 }
 
