@@ -57,8 +57,10 @@ lint_cpp() {
     local failed_checks=()
     check "layers" node tests/lint/layers.mjs
     check "C++ formatting" cpp_look
-    check "each header alone" node tests/lint/includes.mjs "build/$1"
-    check "fuzz targets" fuzz_sources
+    if [ "${SAWT_FULL:-}" = 1 ]; then # they take ten minutes of processor time
+        check "each header alone" node tests/lint/includes.mjs "build/$1"
+        check "fuzz targets" fuzz_sources
+    fi
     check "C++ lint" node tests/lint/tidy.mjs "build/$1"
     report_checks
 }
