@@ -49,6 +49,8 @@ const done = {
   annulled: 0,
   corrected: 0,
   hands: 0,
+  agreed: 0,
+  discarded: 0,
 };
 let workshop = null; // the one that is going on
 
@@ -91,6 +93,8 @@ function sums() {
     annulled: done.annulled + auditor.annulled.size,
     corrected: done.corrected + auditor.present.size,
     hands: done.hands + auditor.abstentions.size,
+    agreed: done.agreed + auditor.countOf('agree'),
+    discarded: done.discarded + auditor.countOf('discard'),
   };
 }
 
@@ -137,13 +141,16 @@ function report(lost) {
     annulled,
     corrected,
     hands,
+    agreed,
+    discarded,
   } = sums();
   console.log(
     `${many} kills (${voting} while voting, ${opening} while opening, ${closing} while closing, ${reopening} while reopening, ` +
       `${starting} while starting, ${stopping} while stopping) in ${workshops} workshops, seed ${seed}: ` +
       `${asked} asked, ${receipts} receipts, ${repeats} given again, ` +
       `${lists} lists (${interrupted} found interrupted), ${reopened} rounds reopened, ${annulled} uses of Vote again, ` +
-      `${corrected} corrected numbers present, ${hands} rounds with hands, ${entries} entries, ${audits} audits; ${lost}`,
+      `${corrected} corrected numbers present, ${hands} rounds with hands, ${agreed} agreed lists, ${discarded} discarded rounds, ` +
+      `${entries} entries, ${audits} audits; ${lost}`,
   );
 }
 

@@ -133,6 +133,9 @@ export class Auditor {
     return this.#entries.length;
   }
 
+  /** @param {string} wanted @returns {number} how many entries have that type */
+  countOf = (wanted) => this.#entries.filter(({ type }) => type === wanted).length;
+
   /** Whether a close has yet to list some ballots. A running server must finish that by itself. */
   get is_listing() {
     return this.lists.values().some(isIncomplete);
@@ -241,6 +244,8 @@ export class Auditor {
       wrong.push(`entry ${number} has an id that nobody sent`);
 
     if (type === 'round') this.#latest.set(item, Math.max(round, this.#latest.get(item) ?? 1));
+    if (type === 'discard' && round === this.#latest.get(item) && !this.#counted.has(key))
+      this.#latest.set(item, round - 1);
     if (type === 'open') this.#openRound(entry);
     if (type === 'void' && is_open) {
       this.annulled.set(key, entry);

@@ -248,7 +248,10 @@ const NEXT_COMMAND = { waiting: 'open', open: 'close', closed: 'round' };
 /** @type {Moment[]} */
 export const moments = Object.keys(MOMENTS);
 
-/** Opens both votes. Now and then it counts hands, or ends one and corrects its number present, reopens it, adds a round or uses Vote again. */
+/**
+ * Opens both votes. Now and then it counts hands, or ends one and
+ * corrects its number present, agrees a list, reopens it, adds or discards a round, or uses Vote again.
+ */
 export class Facilitator extends Person {
   items = new Map();
   /** How long the last command waited for its answer. */
@@ -324,10 +327,20 @@ export class Facilitator extends Person {
         present: 20 + this.chance.below(40),
         text: 'Sample',
       });
+    if (waiting?.status === 'closed' && waiting.method === 'dots' && this.chance.in(0.7)) return this.#discuss(waiting);
+    if (waiting?.status === 'waiting' && waiting.round > 1 && !waiting.rounds.at(-2).void && this.chance.in(0.3))
+      return this.act('discard', waiting.id, { round: waiting.round });
     if (waiting) return this.act(waiting.status === 'closed' && this.chance.in(0.5) ? 'round' : 'open', waiting.id);
     // Most servers are killed within 300 ms, so some commands must come sooner.
     const delay_ms = this.chance.in(0.4) ? this.chance.below(30) : this.chance.between(300, 3000);
     this.timer = setTimeout(() => this.here && !this.quiet && this.#end(this.chance.of(votes)), delay_ms);
+  }
+
+  #discuss({ id: item, round, role, revealed, options }) {
+    if (!role) return this.act('role', item, { role: 'priorities' });
+    if (!revealed) return this.act('reveal', item, { round });
+    const list = options.map(({ id }) => ({ options: [id] }));
+    this.act(this.chance.of(['draft', 'agree']), item, { round, what: { list } });
   }
 
   #approach(votes) {

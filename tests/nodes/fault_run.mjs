@@ -176,6 +176,8 @@ let receipts = 0,
   reopened = 0,
   annulled = 0,
   corrected = 0,
+  agreed = 0,
+  discarded = 0,
   hands = 0,
   signed = 0;
 for (let done = 0; done < many;) {
@@ -203,6 +205,8 @@ for (let done = 0; done < many;) {
   reopened += evening.auditor.reopened.size;
   annulled += evening.auditor.annulled.size;
   corrected += evening.auditor.present.size;
+  agreed += evening.auditor.countOf('agree');
+  discarded += evening.auditor.countOf('discard');
   hands += evening.auditor.abstentions.size;
   signed += evening.signed.size;
 }
@@ -214,7 +218,7 @@ await Promise.all(
 );
 console.log(
   `${many} faults, ${receipts} receipts, ${lists} lists, ${reopened} rounds reopened, ` +
-    `${annulled} uses of Vote again, ${corrected} corrected numbers present, ` +
+    `${annulled} uses of Vote again, ${corrected} corrected numbers present, ${agreed} agreed lists, ${discarded} discarded rounds, ` +
     `${hands} rounds with hands, lost 0; ${signed} checkpoints, all of the log; ${Object.keys(controls).length} controls were caught`,
 );
 process.exit(0);
