@@ -63,7 +63,7 @@ inEachEngine(
       await runVote(desk, crowd.slice(6), 'choice', CHOICES.slice(1));
       await desk.act('reveal', { item: 'choice' });
       await desk.act('show', { item: 'choice', view: 'groups' });
-      await seesText(phone, '[data-by-group]', /some ballots of other groups \(voting was reopened\)/);
+      await seesText(phone, '[data-by-group]', /a few ballots of the groups shown here \(voting was reopened\)/);
       await assertFits(phone);
     });
 

@@ -62,6 +62,27 @@ inEachEngine(
       assert.equal(await records.checks(), 'right');
     });
 
+    test('a corrected option is also corrected in its runoff', async (t) => {
+      const day = await StrategyDay.open(t, tiedAgenda),
+        [, ...options] = tiedAgenda.items[0].options,
+        runoff_of = { item: 'priorities', round: 1 };
+      await day.holds('priorities', [{ approve: THEMES }, { approve: ['lab'] }]);
+      await day.add(
+        { id: 'runoff', kind: 'vote', title: 'Runoff', method: 'plurality', options, runoff_of },
+        'priorities',
+      );
+      await day.holds('runoff', [{ choice: 'water' }]);
+      await day.desk.act('show', { item: 'priorities' });
+      const desk = await Desk.open(await place.context(t), day.running);
+      await desk.presses('amend');
+      await desk.fills('[data-dialog="amend"] input[data-option="water"]', 'Theme waters');
+      await desk.click('[data-dialog="amend"] [data-act="save"]');
+      await desk.sees('the form has gone', () => !document.querySelector('[data-dialog="amend"]'));
+      const { items } = (await facilitator(t, day.running)).welcome.workshop;
+      for (const { options: corrected } of items.slice(0, 2))
+        assert.match(JSON.stringify(corrected.at(-1).text), /Theme waters/u);
+    });
+
     test('a tie in an election is settled without sending its winners to a vote that waits for another', async (t) => {
       const [election] = tiedAgenda.items,
         items = [

@@ -159,10 +159,10 @@ test('the documents count those who were checked in and used no card, unless the
   }));
   await save(workshop, 1, proxies);
   for (const text of await texts())
-    assert.match(text, /Of those present, listed with a proxy: 2\b/, 'neither revoked nor absent');
+    assert.match(text, /Cards among them that name a proxy: 2\b/, 'neither revoked nor absent');
   await desk.act('revoke', { card: 1 });
-  for (const text of await texts()) assert.match(text, /with a proxy: 2\b/, 'revoked after voting');
+  for (const text of await texts()) assert.match(text, /name a proxy: 2\b/, 'revoked after voting');
   await save(workshop, 2, [...proxies.slice(0, 3), { ...proxies[0], card: 4, present: true }]);
-  for (const text of await texts()) assert.match(text, /with a proxy: 2\b/, 'replaced by another card');
+  for (const text of await texts()) assert.match(text, /name a proxy: 2\b/, 'replaced by another card');
   for (const text of await texts()) assert.match(text, /Participants:? 5\b/);
 });

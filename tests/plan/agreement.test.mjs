@@ -35,6 +35,14 @@ async function openDay(t) {
 
 const answers = (...choices) => choices.map((choice) => ({ choice }));
 
+test('an option that is combined with a winner is no added priority, and is marked as not adopted', async (t) => {
+  const day = await openDay(t);
+  await day.agree([{ options: ['energy'] }, { options: ['exports', 'brand'], text: 'Selling abroad' }]);
+  const text = await day.text('strategy');
+  assert.match(text, /Changed after the vote: 2 priorities combined\./);
+  assert.match(text, /“Sample exports”, “Sample brand” \(not adopted by the vote\)/);
+});
+
 test('a combined objective keeps the projects and indicators of its parts, and the vote stays as it was', async (t) => {
   const day = await openDay(t),
     before = await day.objectives(),

@@ -150,6 +150,7 @@ test('a tie that is settled after a tied runoff is undecided in no document, and
   const minutes = (await wordOf(day, 'en', 'minutes')).map(({ text }) => text).join('\n');
   for (const text of [textOf(String(await day.file('report.html?lang=en'))), minutes]) {
     assert.match(text, /The runoff tied too, and the tie was settled afterwards/u);
+    assert.match(text, /in favour of B\. Method: By lot/u);
     assert.doesNotMatch(text, /Undecided|still need to decide/u);
   }
   await assertRecountAgrees(day.running);

@@ -113,7 +113,7 @@ export function createDownloads({ code, key, i18n }) {
       );
       if (typeof got === 'string') return got;
       const name = fileNameOf(
-        i18n.pick(state.workshop?.title).text,
+        i18n.pick(state.workshop?.title, hasLanguage(format) ? lang : i18n.lang).text,
         i18n.t(fileKeyOf(FILES[format].name ?? format, state)),
         !!version && `v${version}`,
         omits_progress && i18n.t(is_approved ? 'file_name_adopted' : 'file_name_no_progress'),

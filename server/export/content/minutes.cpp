@@ -15,6 +15,7 @@
 #include <sawt/role.hpp>
 
 #include <algorithm>
+#include <ranges>
 #include <cmath>
 #include <iterator>
 #include <tuple>
@@ -201,6 +202,17 @@ void mark_lapsed_runoffs(minutes& told) {
     }
 }
 
+// The method belongs beside the result, or a lot would read as somebody's choice.
+void add_tie_methods(minutes& told) {
+    for (decision& one : told.decisions) {
+        const auto latest = std::ranges::find_if(told.history | std::views::reverse, [&](const result_event& event) {
+            return event.is == result_event::kind::tie_break && event.item == one.plan.id && event.round == one.round;
+        });
+        if (one.decided.tie_break && latest != told.history.rend() && !latest->reason.empty())
+            one.sheet.says.push_back({"tie_method", {{"text", latest->reason}}});
+    }
+}
+
 // Such a runoff would otherwise read as a seat that is still undecided.
 void mark_settled_runoff_ties(minutes& told) {
     for (decision& one : told.decisions) {
@@ -360,6 +372,7 @@ minutes minutes_of(const chronicle& of, utc_seconds now, disclosure::audience re
     }
     mark_lapsed_runoffs(told);
     mark_settled_runoff_ties(told);
+    add_tie_methods(told);
     demote_unused_priorities(told);
     number_listed_votes(state, told);
     add_earlier_motions(state, told);

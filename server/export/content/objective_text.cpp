@@ -43,7 +43,7 @@ std::string ballot_wordings(const voice& in, const plan_objective& of) {
     wordings.reserve(of.parts.size());
     for (const plan_objective& part : of.parts)
         wordings.push_back(quoted_name(in, in.text(part.text)) +
-            (part.is_added && !of.is_added ? " (" + std::string(in(words::agreed_is_added)) + ")" : ""));
+            (part.is_added && !of.is_added ? " (" + std::string(in(words::agreed_not_adopted)) + ")" : ""));
     return wordings.empty() ? "" : in(words::agreed_on_ballot, joined(wordings, in(words::and_)));
 }
 

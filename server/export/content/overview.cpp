@@ -13,8 +13,8 @@ namespace {
 
 // Whether a sentence of the verdict says what was adopted, or how, and not what is left open.
 bool is_settled(const decision& of, const sheet_words& says) {
-    const bool is_how =
-        says.key == "tie_runoff" || says.key == "tie_broken" || says.key == "tie_adopted" || says.key == "without_late";
+    const bool is_how = says.key == "tie_runoff" || says.key == "tie_broken" || says.key == "tie_adopted" ||
+        says.key == "tie_method" || says.key == "without_late";
     return !of.decided.options.empty() && (is_how || &says == &of.sheet.says.front());
 }
 

@@ -5,6 +5,8 @@
 #include "server/export/content/strategy_parts.hpp"
 #include "server/export/words.hpp"
 
+#include <sawt/group_order.hpp>
+
 #include <algorithm>
 #include <iterator>
 
@@ -98,8 +100,12 @@ strategy_table group_figures_table(
     double most = 0;
     for (const group_cut& cut : of.groups)
         for (const group_figure& figure : cut.figures) most = std::max(most, figure.fill);
+    // A column that lacks some of its group's ballots must not pass for the whole group.
+    const bool gives_sizes = std::ranges::any_of(
+        of.groups, [](const group_cut& cut) { return std::ranges::contains(cut.merged, ungrouped_ballots); });
     for (const group_cut& cut : groups) {
-        table.heads.push_back(group_name(in, told.plan, cut.id));
+        table.heads.push_back(group_name(in, told.plan, cut.id) +
+            (gives_sizes ? " (" + in(words::vote_count, rational(cut.ballots)) + ")" : ""));
         table.widths.push_back(width);
         const auto texts = group_figure_texts(in, of, cut, decimals);
         for (std::size_t row = 0; row < options.size(); ++row)

@@ -18,8 +18,7 @@ round_result total_of(const vote_round& round) { return {round.box->cast(), roun
 std::optional<agreement_summary> accepted_summary(const workshop& state, const recorded_list& recorded) {
     agreement_summary summary{.at = recorded.source.at};
     for (const agreed_priority& one : recorded.list) {
-        for (const std::string& id : one.options)
-            if (!std::ranges::contains(recorded.winners, id)) ++summary.added;
+        if (std::ranges::find_first_of(one.options, recorded.winners) == one.options.end()) ++summary.added;
         if (one.options.size() > 1) summary.combined += one.options.size();
         if (one.options.size() == 1 && !one.text.empty()) ++summary.reworded;
     }

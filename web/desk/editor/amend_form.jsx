@@ -8,6 +8,7 @@ import { Dialog, showDialog, useClose } from '../components/dialog.jsx';
 import { Checkbox } from '../components/fields.jsx';
 import { TableHead } from '../components/table.jsx';
 import { ErrorText } from '../components/text.jsx';
+import { runoffsOf } from '../ideas/runoff.js';
 import { withNewIds } from '../prepare/item_draft.js';
 import { tidy } from '../prepare/texts.js';
 import { savedDefinition } from '../prepare/undo.js';
@@ -50,6 +51,24 @@ function commandsFor(state, wanted, current, changes_meaning) {
   );
 }
 
+/**
+ * A vote and its runoffs have the same options, so a correction in one applies to the others.
+ * @param {State} state @param {Definition} wanted @param {Definition} current @param {boolean} changes_meaning @returns {Act[]}
+ */
+function commandsForRunoffs(state, wanted, current, changes_meaning) {
+  const tied = state.items[current.runoff_of?.item ?? current.id],
+    others = tied ? [tied, ...runoffsOf(state, tied)].filter(({ id }) => id !== current.id) : [];
+  /** @param {Definition} vote @param {string} id */
+  const textOf = (vote, id) => vote.options?.find((/** @type {Definition} */ option) => option.id === id)?.text;
+  return others.flatMap(({ id: item, options = [] }) =>
+    options.flatMap(({ id: option, text: before }) => {
+      const text = textOf(wanted, option);
+      if (!isEqual(before, textOf(current, option)) || isEqual(before, text)) return [];
+      return [{ do: 'amend', item, option, text, ...(changes_meaning && { changes_meaning }) }];
+    }),
+  );
+}
+
 /** @param {{item: Item}} props as it was when the form opened */
 function AmendForm({ item }) {
   const desk = useDesk(),
@@ -86,6 +105,7 @@ function AmendForm({ item }) {
     if (conflicts.length > 0 && !(winner && isEqual(conflicts, asked))) return (setAsked(conflicts), false);
     const answer = await desk.editor.apply([
       ...commandsFor(desk.state, value, current, changes_meaning),
+      ...commandsForRunoffs(desk.state, value, current, changes_meaning),
       ...titleCommands(desk.state, current.title, value.title),
     ]);
     if (!answer.done) setError(answer.text ?? t('no_answer'));

@@ -243,9 +243,15 @@ export function others(desk, item) {
     add('discard-round', i18n.t('act_discard_round', { n: item.round }), 'cross', () => commands.discardRound(item));
   if (item.status !== 'closed' || isSurvey(state)) return row;
   const busy = desk.pending('open', item.id);
-  if (canReopen(item) && !hasProgress(state, item))
-    add('open-again', i18n.t(verbOf(item, 'open_again')), 'play', () => reopen(desk, item), { busy });
   row.unshift(...discussionButtons(desk, item).filter(({ act }) => act !== next));
+  if (canReopen(item) && !hasProgress(state, item))
+    row.splice(wasClosedEarly(state, item) ? 0 : row.length, 0, {
+      act: 'open-again',
+      label: i18n.t(verbOf(item, 'open_again')),
+      icon: 'play',
+      run: () => reopen(desk, item),
+      busy,
+    });
   if (next !== 'carry' && !item.runoff_of && outcomesOf(state, item, currentRound(item)).outcomes.length > 1)
     row.splice(tiedIn(state, item).length > 0 ? 0 : row.length, 0, {
       act: 'carry',
@@ -254,6 +260,12 @@ export function others(desk, item) {
       run: () => commands.carry(item),
     });
   return row;
+}
+
+/** At least a fifth have not voted, and the room has not built on the result. @param {State} state @param {Item} item */
+function wasClosedEarly(state, item) {
+  const { missing = 0, of = Infinity } = tallyOf(state, item.id)?.attendance ?? {};
+  return 5 * missing >= of && !item.agreement?.list;
 }
 
 /** @param {Desk} desk @param {Item} item @returns {ButtonProps[]} */

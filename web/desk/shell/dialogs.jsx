@@ -81,8 +81,8 @@ export function createDialogs(desk) {
         text: [
           item.agreement?.list && t('agree_suspends'),
           has_tie_break && t('reopen_tie_text'),
-          t(has_limits ? 'reopen_limits_text' : 'reopen_text'),
           hasAnonymousBallots(item) && t('reopen_reveals'),
+          t(has_limits ? 'reopen_limits_text' : 'reopen_text'),
         ]
           .filter(Boolean)
           .join(' '),

@@ -24,9 +24,13 @@ export function closingWarning(i18n, state, item) {
   if (lacksQuorum(state, item)) return noQuorumWarning(i18n, item, hasTooFewToClose(state, item));
   // Nothing tells when a budget or a working group's sheet is complete.
   const collects = !needsSubmitting(item) && !isByTables(item) && item.form?.ballot !== 'budget';
+  // A phone shows its ballot from an annulled vote as complete, but does not send it by itself.
+  const follows_annulled = !!item.rounds?.at(-1)?.earlier?.length;
   return joinFacts(
     missingWords(i18n, state, item),
-    collects && !!attendanceOf(state, item).missing && i18n.t('close_collects'),
+    collects &&
+      !!attendanceOf(state, item).missing &&
+      i18n.t(follows_annulled ? 'close_needs_resending' : 'close_collects'),
   );
 }
 

@@ -111,3 +111,13 @@ test('closing without a quorum warns, even if everyone present has voted', () =>
   );
   assert.equal(closingWarning({ t: String }, stateOf([item], STAGE, { tallies }), item), 'close_no_quorum');
 });
+
+test('closing promises to collect complete ballots, unless phones show them from an annulled vote', () => {
+  const tallies = { 'v/1': { attendance: { voted: 14, of: 20, missing: 6, source: 'joined' } } };
+  function warningAfter(earlier) {
+    const item = vote({ decides: true, form: { ballot: 'dots' }, rounds: [{ round: 1, status: 'open', earlier }] });
+    return closingWarning({ t: String }, stateOf([item], STAGE, { tallies }), item);
+  }
+  assert.match(warningAfter(undefined), /close_collects$/);
+  assert.match(warningAfter([{ item: 'old', round: 1 }]), /close_needs_resending$/);
+});
