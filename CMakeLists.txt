@@ -1,7 +1,7 @@
 cmake_minimum_required(VERSION 4.4)
-project(sawt VERSION 0.9.0 DESCRIPTION "From a room full of people to an agreed, provable strategy" LANGUAGES CXX ASM)
+project(sawt VERSION 0.10.0 DESCRIPTION "From a room full of people to an agreed, provable strategy" LANGUAGES CXX ASM)
 
-# The files for Windows and ARM64 come from Debian's cross compilers, so the sources use only the part of C++23 that GCC 12 has.
+# The files for Windows, ARM64 and macOS come from conda-forge's GCC 15 and zig, so the sources use only the part of C++23 that those have.
 if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16 AND NOT CMAKE_CROSSCOMPILING)
   message(FATAL_ERROR "Building Sawt needs GCC 16 or newer, and this is ${CMAKE_CXX_COMPILER_VERSION}. See docs/install.md.")
 endif()

@@ -7,6 +7,7 @@ import { archiveOf, meetingNames } from './recordings.mjs';
 function releaseMeeting({ version, archive, expected }) {
   const { corrected_assembly, changed_rounds, planning, strategy, meeting, tied_day, features, workshop } = expected,
     { code } =
+      expected.agreed_day ??
       corrected_assembly ??
       changed_rounds ??
       planning?.plan ??

@@ -21,6 +21,7 @@ import { assertStrategy } from '../releases/features_0_6.mjs';
 import { assertPlanning } from '../releases/features_0_7.mjs';
 import { assertRounds } from '../releases/features_0_8.mjs';
 import { assertAssembly } from '../releases/features_0_9.mjs';
+import { assertAgreedDay } from '../releases/features_0_10.mjs';
 import { writeAgenda } from '../support/agenda.mjs';
 import { get } from '../support/http.mjs';
 import { need } from '../support/packages.mjs';
@@ -167,8 +168,9 @@ describe('an operator', () => {
         { address } = await database(),
         kept = (ending) => readFileSync(inTree(`tests/nodes/earlier/${name.replace('.sql.gz', ending)}`)),
         entries = String(gunzipSync(kept('.sql.jsonl.gz'))),
+        recorded = JSON.parse(gunzipSync(kept('.sql.json.gz'))),
         { checkCodes, logKey, keys, features, tiedDay, meeting, strategy, planning, changedRounds, assembly } =
-          JSON.parse(gunzipSync(kept('.sql.json.gz')));
+          recorded;
       chmodSync(path, 0o755);
       writeFileSync(join(path, 'dump.sql'), gunzipSync(kept('.sql.gz')));
       await tool('psql', '-Xq', '-v', 'ON_ERROR_STOP=1', '-f', join(path, 'dump.sql'), address);
@@ -184,6 +186,7 @@ describe('an operator', () => {
       if (planning) await assertPlanning(node.ready, planning);
       if (changedRounds) await assertRounds(node.ready, changedRounds);
       if (assembly) await assertAssembly(node.ready, assembly);
+      if (recorded.agreedDay) await assertAgreedDay(node.ready, recorded.agreedDay);
 
       const desk = await deskAt(t, node);
       for (const item of ['open', 'open-secret']) {

@@ -21,6 +21,7 @@ import { assertStrategy } from './features_0_6.mjs';
 import { assertPlanning, PLANNING_WORKSHOPS } from './features_0_7.mjs';
 import { assertRounds } from './features_0_8.mjs';
 import { assertAssembly } from './features_0_9.mjs';
+import { assertAgreedDay } from './features_0_10.mjs';
 import { isIntermediate, releases } from './recorded.mjs';
 
 function unpacked(archive) {
@@ -42,7 +43,8 @@ for (const { version, archive, expected } of releases)
       (expected.strategy ? 2 : 0) +
       (expected.planning ? PLANNING_WORKSHOPS.length : 0) +
       (expected.changed_rounds ? 1 : 0) +
-      (expected.corrected_assembly ? 1 : 0);
+      (expected.corrected_assembly ? 1 : 0) +
+      (expected.agreed_day ? 1 : 0);
     assert.equal(server.ready.workshops.length, 1 + others);
     if (expected.features) await assertFeatures(server.ready, expected.features);
     if (expected.tied_day) await assertTiedDay(server.ready, expected.tied_day);
@@ -51,6 +53,7 @@ for (const { version, archive, expected } of releases)
     if (expected.planning) await assertPlanning(server.ready, expected.planning);
     if (expected.changed_rounds) await assertRounds(server.ready, expected.changed_rounds);
     if (expected.corrected_assembly) await assertAssembly(server.ready, expected.corrected_assembly);
+    if (expected.agreed_day) await assertAgreedDay(server.ready, expected.agreed_day);
     if (expected.online_url)
       assert.equal((await (await admin(server.ready, 'online')).json()).unconfirmed_url, expected.online_url);
     assert.equal(await server.get('checkpoint'), expected.checkpoint);
@@ -136,6 +139,10 @@ for (const { version, archive, expected } of releases.filter((one) => one.expect
     if (expected.corrected_assembly) {
       assert.equal((await opened(first, 'corrected')).outcome, 'added');
       await assertAssembly(first.ready, expected.corrected_assembly);
+    }
+    if (expected.agreed_day) {
+      assert.equal((await opened(first, 'agreed')).outcome, 'added');
+      await assertAgreedDay(first.ready, expected.agreed_day);
     }
 
     assert.equal((await opened(second, 'encrypted', { passphrase: expected.passphrase })).outcome, 'added');

@@ -17,6 +17,7 @@ import { recordStrategy } from './features_0_6.mjs';
 import { PLANNING_WORKSHOPS, recordPlanning } from './features_0_7.mjs';
 import { recordRounds } from './features_0_8.mjs';
 import { addProgressEntries, recordAssembly } from './features_0_9.mjs';
+import { recordAgreedDay } from './features_0_10.mjs';
 
 const beside = (ending) => fileURLToPath(new URL(`data/${process.argv[2]}${ending}`, import.meta.url));
 const pick = (index) => 'aabac'[index % 5];
@@ -67,6 +68,7 @@ const expected = {
   planning: await recordPlanning(server.ready, addProgressEntries),
   changed_rounds: await recordRounds(server.ready),
   corrected_assembly: await recordAssembly(server.ready),
+  agreed_day: await recordAgreedDay(server.ready),
   passphrase: 'عبارة تجريبية',
   online_url: 'https://vote.example.org',
 };
@@ -83,6 +85,7 @@ for (const name of PLANNING_WORKSHOPS)
   writeFileSync(join(path, `${name}.sawt`), await save(server.ready, expected.planning[name].code));
 writeFileSync(join(path, 'rounds.sawt'), await save(server.ready, expected.changed_rounds.code));
 writeFileSync(join(path, 'corrected.sawt'), await save(server.ready, expected.corrected_assembly.code));
+writeFileSync(join(path, 'agreed.sawt'), await save(server.ready, expected.agreed_day.code));
 await server.end('SIGTERM');
 writeFileSync(beside('.json.gz'), gzipSync(`${JSON.stringify(expected, null, 2)}\n`));
 const members = ['data', ...readdirSync(path).filter((name) => name.endsWith('.sawt'))];

@@ -11,6 +11,7 @@ const folder = fileURLToPath(new URL('data', import.meta.url));
 export const releases = readdirSync(folder)
   .filter((file) => file.endsWith('.json.gz'))
   .map((file) => file.replace('.json.gz', ''))
+  .sort(new Intl.Collator('en', { numeric: true }).compare)
   .map((version) => ({
     version,
     archive: join(folder, `${version}.tar.gz`),
