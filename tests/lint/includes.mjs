@@ -1,5 +1,5 @@
-// Compiles each header of the library and the server by itself. The build compiles sources in batches, which hides a missing
-// include. With SAWT_FULL=1 it also compiles each source by itself.
+// Compiles each header and source of the library and the server by itself. The build compiles sources in batches, which hides a
+// missing include.
 //
 //   node tests/lint/includes.mjs BUILD_DIR [FILE ...]
 //
@@ -39,16 +39,7 @@ const compiler = 'clang++-22';
 
 /** Other systems' files need other headers. */
 function filesToCheck() {
-  const extensions = process.env.SAWT_FULL === '1' ? '*.[ch]pp' : '*.hpp',
-    words = [
-      'ls-files',
-      '-z',
-      '--cached',
-      '--others',
-      '--exclude-standard',
-      `include/${extensions}`,
-      `server/${extensions}`,
-    ];
+  const words = ['ls-files', '-z', '--cached', '--others', '--exclude-standard', 'include/*.[ch]pp', 'server/*.[ch]pp'];
   return String(execFileSync('git', words, { cwd: top }))
     .split('\0')
     .filter((file) => file && !/\/(windows|macos)\//.test(file) && existsSync(join(top, file)));
