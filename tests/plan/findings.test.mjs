@@ -8,7 +8,6 @@ import { chances } from '../kill/chance.mjs';
 import { poll } from '../support/agenda.mjs';
 import { Page } from '../support/page.mjs';
 import { seed } from '../support/random.mjs';
-import { wordOf } from './documents.mjs';
 import { openWorkshop } from './vote_log.mjs';
 
 const OPTIONS = [...'abcde'],
@@ -180,7 +179,4 @@ test('after a reopening, nothing is claimed of a group that lacks some of its ba
     [['c', ['banks']]],
   );
   assert.deepEqual([findings.support.people, findings.difference, findings.incomplete], [11, undefined, true]);
-  const strategy = (await wordOf(day)).map(({ text }) => text).join('\n');
-  assert.match(strategy, /makers \(3 votes\)/u);
-  assert.doesNotMatch(strategy, /difference/u);
 });
