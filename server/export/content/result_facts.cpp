@@ -92,9 +92,9 @@ private:
 
     void add_record() {
         // After a reopening, the same people may have sent their ballots again. The audit annex keeps the number.
-        const bool was_reopened =
+        const bool may_be_resent =
             std::ranges::any_of(of_.notices, [](const notice& one) { return one.kind.starts_with("reopen"); });
-        if (!of_.refused.empty() && !was_reopened) add("refused", words::refused, refused_text(in_, of_));
+        if (!of_.refused.empty() && !may_be_resent) add("refused", words::refused, refused_text(in_, of_));
         if (of_.opened) list_.push_back({"opened", std::string(in_(words::opened)), "", of_.opened->at});
         if (of_.closed) list_.push_back({"closed", std::string(in_(words::closed)), "", of_.closed->at});
         add("secrecy", words::secrecy, secrecy_text(in_, of_));

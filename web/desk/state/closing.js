@@ -25,7 +25,7 @@ export function closingWarning(i18n, state, item) {
   // Nothing tells when a budget or a working group's sheet is complete.
   const collects = !needsSubmitting(item) && !isByTables(item) && item.form?.ballot !== 'budget';
   // A phone shows its ballot from an annulled vote as complete, but does not send it by itself.
-  const follows_annulled = !!item.rounds?.at(-1)?.earlier?.length;
+  const follows_annulled = !!item.rounds?.[item.round - 1]?.earlier?.length;
   return joinFacts(
     missingWords(i18n, state, item),
     collects &&
