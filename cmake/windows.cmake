@@ -2,7 +2,7 @@
 add_compile_definitions(_WIN32_WINNT=0x0A00 WIN32_LEAN_AND_MEAN NOMINMAX NOGDI)
 add_compile_options($<$<COMPILE_LANGUAGE:CXX>:-Wa,-mbig-obj>)
 add_link_options(LINKER:--stack,8388608)  # as on Linux; threads get the same
-string(PREPEND CMAKE_CXX_STANDARD_LIBRARIES "-lz -lws2_32 -lmswsock -liphlpapi -lbcrypt -lcrypt32 -lpowrprof ")
+string(PREPEND CMAKE_CXX_STANDARD_LIBRARIES "${sawt_dependencies}/lib/libz.a -lws2_32 -lmswsock -liphlpapi -lbcrypt -lcrypt32 -lpowrprof ")
 enable_language(RC)
 
 # Adds the icon, the version information and the manifest.

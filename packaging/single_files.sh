@@ -1,11 +1,10 @@
 # shellcheck shell=bash disable=SC2154 # ./dev has the lists of packages
 # The executables that need no installation: for Windows, for Linux on x86-64 and ARM64, and for macOS on Apple silicon.
 
-source_packages=(dpkg-dev xz-utils make libstdc++-12-dev)
+source_packages=(dpkg-dev xz-utils make)
 autotools_packages=(autoconf automake libtool tcl)
-windows_packages=(g++-mingw-w64-x86-64-posix libz-mingw-w64-dev lld llvm librsvg2-bin icoutils "${autotools_packages[@]}")
+windows_packages=(mingw-w64-common libz-mingw-w64-dev lld llvm librsvg2-bin icoutils "${autotools_packages[@]}")
 static_packages=(libacl1-dev libbz2-dev liblzma-dev libzstd-dev liblz4-dev nettle-dev)
-arm64_packages=(g++-aarch64-linux-gnu "${static_packages[@]}")
 macos_packages=(llvm "${autotools_packages[@]}")
 single_file_bytes_max=32000000
 windows_file_bytes_max=27000000
@@ -26,17 +25,17 @@ Upgrade this system's packages, remove build/dependencies and try again. For fil
 
 # prepare_single_file windows|static|arm64|macos: the tools and libraries, and build/PRESET/NOTICES.txt.
 prepare_single_file() {
-    local preset=$1 target=$1 packages
+    local preset=$1 target=$1 packages compiler=''
     case $preset in
-    windows) packages=("${windows_packages[@]}") ;;
+    windows) packages=("${windows_packages[@]}") compiler=gxx_impl_win-64=15 ;;
     static) target=linux-static packages=("${static_packages[@]}") ;;
-    arm64) target=linux-arm64 packages=("${arm64_packages[@]}") ;;
-    macos) packages=("${macos_packages[@]}") ;;
+    arm64) target=linux-arm64 packages=("${static_packages[@]}") compiler=gxx_impl_linux-aarch64=15 ;;
+    macos) packages=("${macos_packages[@]}") compiler=zig=0.15 ;;
     *) fail "unknown single file $preset: use windows, static, arm64 or macos" ;;
     esac
     is_debian || fail "the single files are built on a Debian system"
     exact_packages=yes install_missing "${build_packages[@]}" "${source_packages[@]}" "${packages[@]}"
-    [ "$preset" != macos ] || packaging/conda_environment build/conda/zig zig=0.15
+    [ -z "$compiler" ] || packaging/conda_environment "build/conda/$preset" "$compiler"
     title "Building the static libraries for $target"
     refresh_package_lists
     packaging/build_dependencies "$target"

@@ -61,14 +61,12 @@ async function voteOn(/** @type {Season} */ workshop, /** @type {string} */ prog
 }
 
 test('the executable needs only DLLs of Windows', () => {
-  const headers = execFileSync('x86_64-w64-mingw32-objdump', ['-p', exe], { encoding: 'utf8', maxBuffer: 2 ** 28 });
+  const headers = execFileSync('llvm-objdump', ['-p', exe], { encoding: 'utf8', maxBuffer: 2 ** 28 });
   const needed = [...headers.matchAll(/DLL Name: (\S+)\.dll/gi)].map(([, name]) => name.toLowerCase());
-  const system = 'advapi32 bcrypt crypt32 iphlpapi kernel32 msvcrt mswsock ole32 powrprof shell32 user32 ws2_32'.split(
-    ' ',
-  );
+  const system = 'advapi32 bcrypt crypt32 iphlpapi kernel32 mswsock ole32 powrprof shell32 user32 ws2_32'.split(' ');
   assert.ok(needed.includes('kernel32'));
   assert.deepEqual(
-    needed.filter((name) => !system.includes(name)),
+    needed.filter((name) => !system.includes(name) && !name.startsWith('api-ms-win-crt-')),
     [],
   );
   const resources = execFileSync('wrestool', ['--list', exe], { encoding: 'utf8' });

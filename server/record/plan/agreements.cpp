@@ -142,7 +142,7 @@ agreement_state agreement_of(const workshop& state, const item_state& vote) {
     if (accepted == nullptr) return now;
     const bool is_in_force = fits_result(*accepted, vote);
     if (is_in_force) now.entry = accepted->source.entry;
-    if (now.summary.value_or({}).has_changes() || !accepted->motion.empty())
+    if (now.summary.value_or(agreement_summary{}).has_changes() || !accepted->motion.empty())
         (is_in_force ? now.list : now.suspended) = without_hidden_titles(state, *accepted);
     if (now.list.empty()) now.summary.reset();
     return now;

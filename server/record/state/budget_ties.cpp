@@ -27,7 +27,7 @@ public:
           costs_(costs_in(vote)),
           is_per_cost_(nlohmann::json::parse(vote.params).value("by", nlohmann::json()) == "votes_per_cost"),
           ballot_order_(vote.option_ids.size()) {
-        std::ranges::iota(ballot_order_, 0U);
+        std::iota(ballot_order_.begin(), ballot_order_.end(), 0U);
     }
 
     // The tie among the projects with the most votes, which comes before any other. Returns `ties` with it.
