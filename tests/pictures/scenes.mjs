@@ -275,7 +275,7 @@ async function slides(setting) {
   const pdf = await downloadAsPdf(setting, 'slides.pptx');
   await setting.camera.saveTogether(
     'sample-slides',
-    [1, 4, 6, 10].map((page) => pageOf(pdf, page)),
+    [1, 4, 6, 9].map((page) => pageOf(pdf, page)),
     { height: 360, columns: 2 },
   );
 }
