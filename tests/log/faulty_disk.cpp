@@ -6,9 +6,9 @@
 #include <cerrno>
 #include <cstring>
 #include <fstream>
-#include <iterator>
 #include <map>
 #include <mutex>
+#include <sstream>
 #include <string>
 #include <vector>
 
@@ -35,8 +35,9 @@ void put(std::string& into, std::uint64_t at, std::string_view bytes) {
 }
 
 std::string contents(const std::filesystem::path& of) {
-    std::ifstream file(of, std::ios::binary);
-    return {std::istreambuf_iterator<char>(file), {}};
+    std::ostringstream text;
+    text << std::ifstream(of, std::ios::binary).rdbuf();
+    return std::move(text).str();
 }
 
 }  // namespace

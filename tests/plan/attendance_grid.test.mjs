@@ -1,5 +1,6 @@
 // Crosses cards, members, the head count, proxies, the kind of quorum, the state of the phones and the other ways of
 // voting. In every case, all rendered screens and documents must give the numbers of a small independent model.
+// SAWT_FULL=1 holds all cases, and other runs a seeded sample.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -12,6 +13,7 @@ import { htmlText } from '../documents/html_text.mjs';
 import { slidesText, wordText } from '../documents/office_text.mjs';
 import { agendaOf, poll } from '../support/agenda.mjs';
 import { assertRecountAgrees } from '../support/piles.mjs';
+import { random } from '../support/random.mjs';
 import { Server } from '../support/server.mjs';
 import { until } from '../support/until.mjs';
 import { Meeting } from './attendance/meeting.mjs';
@@ -22,6 +24,9 @@ import { unzipped } from './word_file.mjs';
 /** A server admits only so many new workshops and voters from one address in a minute. */
 const CASES_PER_SERVER = 12;
 const CASES_AT_ONCE = 4;
+const SAMPLED_SHARE = 1 / 4;
+
+const cases = model.CASES.filter(() => process.env.SAWT_FULL === '1' || random() < SAMPLED_SHARE);
 
 const plain = (text) => text.replace(/[\u200e\u200f\u2066-\u2069]/gu, '').replace(/\s+/gu, ' ');
 
@@ -154,10 +159,10 @@ async function hold(ready, situation) {
   }
 }
 
-test(`screens and documents give the model's numbers in ${model.CASES.length} cases`, async () => {
+test(`screens and documents give the model's numbers in ${cases.length} cases`, async () => {
   const failures = [];
-  for (let first = 0; first < model.CASES.length && failures.length === 0; first += CASES_PER_SERVER) {
-    const waiting = model.CASES.slice(first, first + CASES_PER_SERVER),
+  for (let first = 0; first < cases.length && failures.length === 0; first += CASES_PER_SERVER) {
+    const waiting = cases.slice(first, first + CASES_PER_SERVER),
       server = await Server.start(agendaOf([poll('unused')]));
     async function work() {
       for (let situation; (situation = waiting.shift());)

@@ -15,7 +15,7 @@ import { SCENARIOS } from './rounds/scenarios.mjs';
 import { consoleOf, openSession } from './rounds/session.mjs';
 
 const { SAWT_DEPTH, SAWT_FULL } = process.env;
-const depthOf = ({ depth = 7 }) => Number(SAWT_DEPTH ?? (SAWT_FULL === '1' ? Infinity : depth));
+const depthOf = ({ depth = 5 }) => Number(SAWT_DEPTH ?? (SAWT_FULL === '1' ? Infinity : depth));
 
 /** A server admits only so many new workshops from one address in a minute. */
 const WORKSHOPS_PER_SERVER = 48;

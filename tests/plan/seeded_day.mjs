@@ -4,7 +4,7 @@ import { holdWithTablet } from '../support/tablet.mjs';
 import { StrategyDay } from './strategy_day.mjs';
 
 export const SEEDS = Array.from(
-  { length: process.env.SAWT_FULL === '1' ? 12 : 3 },
+  { length: process.env.SAWT_FULL === '1' ? 12 : 2 },
   (_, at) => 100 * Number(process.env.SAWT_SEED ?? 1) + at,
 );
 

@@ -5,7 +5,7 @@ endif()
 # Several real rooms on one log, with a clock of their own. `sim 1000000` is the long run; `sim 1 SEED` plays one again.
 add_executable(sim sim.cpp)
 target_link_libraries(sim PRIVATE sawt_room sawt_log sawt_options)
-add_test(NAME sim COMMAND sim {1000/10000} {seed})
+add_test(NAME sim COMMAND sim {400/10000} {seed})
 # Without a trace of each allocation it takes a quarter less; a seed that is played again has them.
 set_tests_properties(sim PROPERTIES ENVIRONMENT ASAN_OPTIONS=malloc_context_size=0:quarantine_size_mb=4)
 

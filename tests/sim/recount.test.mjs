@@ -9,7 +9,7 @@ import { compareRounds } from '../../web/recount/compare.js';
 import { replay } from '../../web/recount/replay.js';
 
 const FIRST = process.env.SAWT_SEED ?? '1';
-const SCALE = process.env.SAWT_FULL === '1' ? 10 : 1;
+const SCALE = process.env.SAWT_FULL === '1' ? 20 : 1;
 
 /** @typedef {{seed: number, log: string, refused: number[], results: import('../../web/recount/compare.js').Results}} Run */
 
@@ -61,7 +61,7 @@ const SITUATIONS = {
 };
 
 test('whole workshops', () => {
-  const runs = simulate('workshop_sim', 150);
+  const runs = simulate('workshop_sim', 75);
   runs.forEach(assertAgreement);
   for (const [name, patterns] of Object.entries(SITUATIONS))
     assert.ok(
@@ -70,6 +70,6 @@ test('whole workshops', () => {
     );
 });
 
-test('a failing log on several nodes', () => simulate('sim', 100).forEach(assertAgreement));
+test('a failing log on several nodes', () => simulate('sim', 50).forEach(assertAgreement));
 
-test('racing voting cards', () => simulate('cards_sim', 30).forEach(assertAgreement));
+test('racing voting cards', () => simulate('cards_sim', 15).forEach(assertAgreement));
