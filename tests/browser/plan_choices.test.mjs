@@ -5,6 +5,7 @@ import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
+import { htmlText } from '../documents/html_text.mjs';
 import { changesOf, FIRST_DAY, plannedDay, record } from '../plan/register.mjs';
 import { StrategyDay } from '../plan/strategy_day.mjs';
 import { trackedDay } from '../plan/tracked_day.mjs';
@@ -111,7 +112,9 @@ inEachEngine(
       await desk.fills('[data-field="tie-method"]', 'By lot');
       await desk.presses('carry-take');
       await desk.sees('the form has gone', () => !document.querySelector('.next-ballot'));
-      assert.match(await day.running.read('report.html?lang=en'), /was settled in favour of .*? Reason: .*?By lot/u);
+      const report = htmlText(await day.running.read('report.html?lang=en')).replace(/\p{Cf}/gu, '');
+      assert.match(report, /was settled in favour of .*? Reason: .*?By lot/u);
+      assert.match(report, /Method: By lot/u);
       await desk.page.press('Space');
       await stage.shows({ item: 'ideas' });
       assert.deepEqual((await day.running.results()).items[0].rounds[0].result.decision.options, ['lab', 'water']);

@@ -113,6 +113,11 @@ inEachEngine(
         '27.2px',
         5, // the group work has a line instead of a page
       ]);
+
+      await records.picks('[data-field="document-language"]', 'ar');
+      const { title } = JSON.parse(await day.running.read('agenda.json')),
+        arabic = await downloads(records, '[data-act="download-slides"]');
+      assert.equal(arabic.name, `${title.ar} - Diapositives - ar.pptx`);
       assert.deepEqual(records.page.errors, []);
     });
   },
