@@ -167,6 +167,35 @@ inEachEngine(
       assert.equal(await desk.page.eval((selector) => !!document.querySelector(selector), remedies), false);
     });
 
+    test('Reopen comes first after an early close, and says what it can reveal', async (t) => {
+      const { running, desk } = await openPages(t, workshop(poll('lunch', { results: 'live' }))),
+        everyone = await voters(t, running, Array(6).fill(null)),
+        [{ id: choice }] = poll('lunch').options;
+      async function voteAndClose(those) {
+        those.forEach((voter) => voter.cast('lunch', { choice }));
+        await Promise.all(those.map((voter) => voter.settled()));
+        await desk.closes();
+      }
+      const seesInOrder = (acts) =>
+        desk.sees(
+          `the buttons are ${acts}`,
+          (wanted) => {
+            const buttons = document.querySelectorAll('[data-act="open-again"], [data-act="hide"]');
+            return [...buttons].map(({ dataset }) => dataset.act).join() === wanted.join();
+          },
+          acts,
+        );
+      await desk.opens('lunch');
+      await voteAndClose(everyone.slice(0, 3));
+      await seesInOrder(['open-again', 'hide']);
+      await desk.presses('open-again');
+      await reads(desk, 'Reopening for only one or two people reveals their ballots');
+      await desk.click('[data-act="reopen-sure"]');
+      await desk.seesStatus('open');
+      await voteAndClose(everyone.slice(3));
+      await seesInOrder(['hide', 'open-again']);
+    });
+
     test('withheld ideas are not called missing, and asking again carries one idea to the next vote', async (t) => {
       const { running, desk, stage } = await openPages(t, workshop(ideas, priorities));
       const phone = await openPhone(t, running);

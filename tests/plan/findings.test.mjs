@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { tallyOf } from '../../web/shared/store.js';
+import { wordText } from '../documents/office_text.mjs';
 import { chances } from '../kill/chance.mjs';
 import { poll } from '../support/agenda.mjs';
 import { Page } from '../support/page.mjs';
@@ -160,7 +161,15 @@ test('after a reopening, nothing is claimed of a group that lacks some of its ba
     options = OPTIONS.map((id) => ({ id, text: id })),
     vote = poll('vote', { method: 'dots', role: 'priorities', params: { dots: POINTS, seats: 1 }, options }),
     hellos = all.map(([group]) => ({ group })),
-    day = await openWorkshop(t, [vote], hellos, { groups, settings: { group_limit: 3 } });
+    // A strategy of one vote alone has no table by group.
+    analysis = {
+      id: 'swot',
+      kind: 'swot',
+      role: 'swot',
+      title: 'SWOT',
+      lines: { strengths: [{ id: 's', text: 'Craft' }] },
+    },
+    day = await openWorkshop(t, [analysis, vote], hellos, { groups, settings: { group_limit: 3 } });
   await day.vote(
     'vote',
     early.map(([, option]) => on(option)),
@@ -179,4 +188,6 @@ test('after a reopening, nothing is claimed of a group that lacks some of its ba
     [['c', ['banks']]],
   );
   assert.deepEqual([findings.support.people, findings.difference, findings.incomplete], [11, undefined, true]);
+  const strategy = wordText(await day.file('strategy.docx?lang=en')).replace(/\p{Cf}/gu, '');
+  assert.match(strategy, /makers \(3 votes\)/u);
 });
