@@ -24,9 +24,12 @@ package_single_file() {
     bill_of_materials "$1" "$package_dir/$2"
 }
 
-# The packages of the shared libraries that a program loads. A package may list a file under /lib or under /usr/lib.
+# Debian's copies of the shared libraries that a program loads. This system may prefer those of a newer compiler.
+shared_libraries() { LD_LIBRARY_PATH=/lib/$(uname -m)-linux-gnu ldd "$1" | grep -o '/[^ ]*'; }
+
+# The packages of those libraries. A package may list a file under /lib or under /usr/lib.
 shared_packages() {
-    ldd "$1" | grep -o '/[^ ]*' | xargs realpath | sed 's|^/usr||; s|^|*|' | xargs dpkg-query --search | sed 's/: .*//' | sort -u
+    shared_libraries "$1" | xargs realpath | sed 's|^/usr||; s|^|*|' | xargs dpkg-query --search | sed 's/: .*//' | sort -u
 }
 
 # Shared libraries bring their own notices, so these cover only what is compiled in.
@@ -57,7 +60,8 @@ package_debian() {
     record_libraries release < <(installed_libraries "${compiled[@]}" "${shared[@]}" tzdata)
     compile release sawt
     release_notices >build/release/NOTICES.txt
-    packaging/debian/package build/release/sawt build/release/NOTICES.txt "$package_dir" "${shared[@]}"
+    shared_libraries build/release/sawt >build/release/shared_libraries.txt
+    packaging/debian/package build/release/{sawt,NOTICES.txt,shared_libraries.txt} "$package_dir" "${shared[@]}"
     bill_of_materials release "$package_dir"/sawt_*.{deb,oci.tar}
 }
 

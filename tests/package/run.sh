@@ -19,6 +19,14 @@ static_in_empty_root() {
     workshop_in "$1/static" /sawt
 }
 
+image_in_empty_root() {
+    local image layer
+    image=$(echo "$package_dir"/sawt_*.oci.tar)
+    layer=$(tar -xOf "$image" manifest.json | node -p 'JSON.parse(fs.readFileSync(0))[0].Layers[0]')
+    mkdir "$1/image"
+    tar -xOf "$image" "$layer" | tar -xz -C "$1/image" && workshop_in "$1/image" /usr/bin/sawt
+}
+
 debian_in_fresh_root() {
     local root=$1/debian mirror release
     # shellcheck disable=SC2016 # apt expands these
@@ -81,6 +89,7 @@ test_package() {
     check "the static executable with small stacks" with_small_stacks "$scratch"
     check "the ARM64 executable under QEMU" arm64_under_qemu "$scratch"
     check "the static executable in an empty root" static_in_empty_root "$scratch"
+    check "the container image in an empty root" image_in_empty_root "$scratch"
     check "the Debian package in a fresh root" debian_in_fresh_root "$scratch"
     rm -rf --one-file-system "$scratch"
     report_checks
