@@ -69,8 +69,8 @@ ballot_sealed seal(
     std::string text = cast.id + behind_id + cast.ballot;
     text.resize(std::max(text.size(), id_bytes_max + 1 + most_ballot_bytes(vote)), padding);
     const std::string bound = bound_to(cast.item, cast.round, cast.voter);
-    std::vector<std::uint8_t> sealed(nonce.begin(), nonce.end());
-    sealed.resize(nonce.size() + text.size() + crypto_aead_xchacha20poly1305_ietf_ABYTES);
+    std::vector<std::uint8_t> sealed(nonce.size() + text.size() + crypto_aead_xchacha20poly1305_ietf_ABYTES);
+    std::ranges::copy(nonce, sealed.begin());
     crypto_aead_xchacha20poly1305_ietf_encrypt(sealed.data() + nonce.size(), nullptr, start_of(text), text.size(),
         start_of(bound), bound.size(), nullptr, nonce.data(), key.data());
     return {std::move(once), cast.item, cast.round, cast.voter, cast.channel, to_base64(sealed), cast.group};
