@@ -126,6 +126,20 @@ test('tools that are too old are fetched with micromamba, and named without it',
   );
 });
 
+test('a failure of micromamba is reported with its cause', (t) => {
+  const root = mkdtempSync(join(tmpdir(), 'sawt-system-'));
+  t.after(() => rmSync(root, { recursive: true }));
+  // Like the real one, it says nothing with --quiet.
+  writeFileSync(join(root, 'micromamba'), '#!/bin/sh\ncase "$*" in *--quiet*) ;; *) echo no network ;; esac\nexit 1', {
+    mode: 0o755,
+  });
+  const { status, stderr } = spawnSync(join(top, 'packaging/conda_environment'), [join(root, 'tools'), 'cmake=4.4'], {
+    env: { PATH: `${root}:${process.env.PATH}` },
+    encoding: 'utf8',
+  });
+  assert.deepEqual([status, stderr], [1, 'no network\nmicromamba could not fetch: cmake=4.4\n']);
+});
+
 test('the test run waits for npm, and stops if npm fails', () => {
   const script = `set -euo pipefail
     . packaging/dependencies.sh
