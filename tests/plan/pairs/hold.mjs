@@ -3,8 +3,11 @@
 import { Meeting, TESTER } from './meeting.mjs';
 import { SLIPS } from './slips.mjs';
 
-/** The ballots that are cast before the slips of `midway`. */
-const EARLY_VOTERS = 6;
+/**
+ * Those who vote after the slips of `midway`. With the newcomer they are three of one group, because a reopening would count one or two
+ * of a group under "others".
+ */
+const LATE_VOTERS = [6, 8];
 
 /** The step in which a slip happens. @param {object} day @param {string} name */
 export const stepOf = ({ steps }, name) =>
@@ -30,7 +33,8 @@ export async function* hold(ready, day, names, look) {
       .map((name) => ({ ...SLIPS[name], step: stepOf(day, name) })),
     meeting = await Meeting.open(ready, day, agendaOf(day, slips)),
     voters = [...day.members.keys()],
-    newcomer = voters.pop();
+    newcomer = voters.pop(),
+    early_voters = voters.filter((voter) => !LATE_VOTERS.includes(voter));
   async function happen(moment, step) {
     for (const slip of slips) if ((step ?? slip.step) === slip.step) await slip[moment]?.(meeting, slip.step);
   }
@@ -45,14 +49,14 @@ export async function* hold(ready, day, names, look) {
     if (add) await meeting.act({ do: 'add', what: add(meeting.counted), after: meeting.vote(step - 1).id });
     await happen('start', step);
     await meeting.onVote('open', step);
-    await meeting.cast(step, voters.slice(0, EARLY_VOTERS), ballots);
+    await meeting.cast(step, early_voters, ballots);
     await happen('midway', step);
     if (slips.some((slip) => slip.restarts && slip.step === step)) {
       yield 'restart';
       await meeting.reconnect();
     }
     if (contrary) await meeting.join([newcomer]);
-    await meeting.cast(step, voters.slice(EARLY_VOTERS), ballots);
+    await meeting.cast(step, LATE_VOTERS, ballots);
     if (contrary) await look(meeting, step, 'open');
     if (meeting.phones.has(newcomer)) await meeting.cast(step, [newcomer], ballots);
     const { id: item, round } = meeting.vote(step);
