@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { htmlText } from '../documents/html_text.mjs';
-import { wordText, workbookText } from '../documents/office_text.mjs';
+import { slidesText, wordText, workbookText } from '../documents/office_text.mjs';
 import { poll } from '../support/agenda.mjs';
 import { connect } from '../support/client.mjs';
 import { Page } from '../support/page.mjs';
@@ -56,6 +56,20 @@ test('an annulled round keeps its wording when the next round has another, apart
   assert.match(plain(htmlText(String(await day.file('report.html')))), /Round 1 of 2 · Raise the annual fee to 5000/);
   assert.match(plain(wordText(await day.file('minutes.docx'))), /Until then, the motion had been rejected/);
   assert.match(String(await day.file('log.csv')), /,ballot,fee,Raise the annual fee to 5000,1,/);
+});
+
+test('the slides give the whole reason and outcome of an annulled vote', async (t) => {
+  const reason =
+      'Several members said that they had heard the old amount, so the chair read the motion aloud and asked everyone to vote again',
+    day = await openWorkshop(t, [motion('fee', 'Raise the fee')], times(6, {}));
+  await day.vote('fee', [YES, ...times(5, NO)]);
+  await day.act('close', { item: 'fee' });
+  await day.act('void', { item: 'fee', then: 'repeat', text: reason });
+  await day.vote('fee', times(6, YES), 2);
+  await day.act('close', { item: 'fee' });
+
+  const slides = plain(slidesText(await day.file('slides.pptx')));
+  assert.ok(slides.includes(`“${reason}”. The annulled vote would have had a different outcome (ballots: 6).`), slides);
 });
 
 test('the official round keeps its wording if it is a motion, or if an edit changes the meaning', async (t) => {

@@ -41,7 +41,7 @@ constexpr pptx::box slide_text{pptx::margin_mm, 34, pptx::content_width_mm, 140}
 constexpr pptx::box slide_content{pptx::margin_mm, 54, pptx::content_width_mm, 122};
 constexpr pptx::box slide_note{pptx::margin_mm, 176, pptx::content_width_mm, 9};
 
-constexpr std::size_t note_length_max = 240;
+constexpr std::size_t note_length_max = 960;  // about what the box above a chart holds in the smallest font
 
 std::string size_of(int points) { return " sz=\"" + std::to_string(100 * points) + "\""; }
 
@@ -137,7 +137,7 @@ public:
         std::vector lead{slide.headline};
         std::istringstream lines(sentences);
         for (std::string line; std::getline(lines, line);) lead.push_back(line);
-        for (const std::string& line : slide.related) lead.push_back(shortened(line, 2 * note_length_max));
+        for (const std::string& line : slide.related) lead.push_back(shortened(line, note_length_max));
         if (!slide.cards.empty()) return add_cards(texts(title, lead, ""), slide.cards, facts);
         if (!cloud.empty()) return add(texts(title, lead, facts) + cloud_shape(slide.cloud, cloud), content_links());
         const std::int64_t shift = room_for_lead(lead, charts.front());
@@ -194,7 +194,7 @@ public:
             shapes += figure_panels(10, slide.figures, take(is_alone ? 134 : 34), is_alone ? 54 : 28);
         }
         std::string footnote;
-        if (const std::string note = shortened(joined(part.notes, " "), 4 * note_length_max); !note.empty()) {
+        if (const std::string note = shortened(joined(part.notes, " "), note_length_max); !note.empty()) {
             const std::int64_t height = height_of(note, 12);
             rest.height -= height;
             footnote = note_shape(note, {rest.x, rest.y + rest.height + 2, rest.width, height});
