@@ -12,7 +12,7 @@ foreach(name added_content agreement annulled_votes assistant_effects attendance
   set_tests_properties(plan_${name} PROPERTIES TIMEOUT 300
     ENVIRONMENT "SAWT_PROGRAM=$<TARGET_FILE:sawt>;SAWT_FAULT_SHIM=$<TARGET_FILE:fault_shim>")
 endforeach()
-set_tests_properties(plan_attendance_grid plan_issued_reports plan_large_day plan_one_value plan_register_history plan_register_limits plan_roles
+set_tests_properties(plan_attendance_grid plan_issued_reports plan_large_day plan_register_history plan_register_limits
   PROPERTIES TIMEOUT 2400)  # sanitizers slow their long cases and the many seeds of `./dev test full`
 set_tests_properties(plan_rounds_search PROPERTIES TIMEOUT 14400)  # the complete search of `./dev test full`, with sanitizers
 set_tests_properties(plan_pairs PROPERTIES TIMEOUT 3600)  # every slip on every day, in `./dev test full`
